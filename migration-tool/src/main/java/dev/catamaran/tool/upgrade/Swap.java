@@ -4,7 +4,9 @@ import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.file.Way;
+import dev.catamaran.tool.upgrade.node.StartupProgress;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
+import dev.catamaran.tool.upgrade.plan.Inventory;
 import dev.catamaran.tool.upgrade.plan.NodeState;
 import dev.catamaran.tool.upgrade.plan.RecordChanges;
 import dev.catamaran.tool.upgrade.plan.Software;
@@ -45,6 +47,9 @@ record Swap(
      * Marks that the database of a single server must not replace the one from before its upgrade.
      */
     private static final String LOST_CONTENT = "lost content";
+
+    /** Marks that an undo carries the writes of a half-started single server back. */
+    private static final String UNDO_CARRIES = "undo carries";
 
     private ManagedServer old() {
         String release = job.mark(JobProgress.FROM).orElse(step.from());
@@ -328,7 +333,7 @@ record Swap(
                             node,
                             step,
                             job.mark(JobProgress.ANSWERED).isPresent() || peersHaveSeen(node));
-            if (obstacle.isPresent()) {
+            if (obstacle.isPresent() && !saveHalfStarted(node)) {
                 return new Undo.Result(false, "The step was not undone: " + obstacle.get() + ".");
             }
         }
@@ -347,7 +352,16 @@ record Swap(
                     "%s at %s was stopped, but its peers have seen it, and would lock %s out. Go on with the upgrade."
                             .formatted(next().title(), node, old().title()));
         }
+        boolean carries = job.mark(UNDO_CARRIES).isPresent();
+        if (carries) {
+            job.once(CommandName.RETURN_DERBY, node);
+        }
         sequence.start(old(), node);
+        if (carries && job.mark(CARRYING).isPresent()) {
+            gate.awaitReady(step);
+            repairContent(node);
+            carryBack(node);
+        }
         admit(old(), node);
         if (!isSingle()) {
             repairContent(node);
@@ -356,6 +370,38 @@ record Swap(
         job.once(CommandName.AFTER_NODE, node);
         return new Undo.Result(
                 true, "The step was undone: %s runs %s again.".formatted(node, old().title()));
+    }
+
+    /**
+     * Saves the records of a single server whose start failed after it had opened its ports.
+     * Returns false unless it shows all that the old server had, since only then does an undo lose
+     * nothing.
+     */
+    private boolean saveHalfStarted(String node) throws IOException, InterruptedException {
+        if (job.mark(UNDO_CARRIES).isPresent()) {
+            return true;
+        }
+        if (!isSingle()
+                || !job.mark(Undo.CAUSE).orElse("").contains(StartupProgress.HALF_STARTED)) {
+            return false;
+        }
+        try {
+            Inventory now = observer.inventory(node, Duration.ofSeconds(10));
+            if (!job.store().baseline().missingFrom(List.of(now)).persistent().isEmpty()
+                    || gate.content(step).findsLoss(node)) {
+                observer.warn(
+                        next().title()
+                                + " lacks data of the old server, so its writes cannot be told"
+                                + " apart");
+                return false;
+            }
+            job.store().saveCarried(now.records(), node);
+        } catch (StepFailedException unreadable) {
+            observer.warn(next().title() + " cannot be read: " + unreadable.getMessage());
+            return false;
+        }
+        job.setMark(UNDO_CARRIES, "yes");
+        return true;
     }
 
     /**

@@ -9,6 +9,7 @@ import dev.catamaran.tool.live.admin.Order;
 import dev.catamaran.tool.live.admin.OrderResult;
 import dev.catamaran.tool.live.admin.Reason;
 import dev.catamaran.tool.upgrade.file.CommandName;
+import dev.catamaran.tool.upgrade.node.StartupProgress;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
 import dev.catamaran.tool.upgrade.plan.Client;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
@@ -607,6 +608,9 @@ final class SimulatedCluster implements ClusterClient, Platform, PlatformInspect
 
     @Override
     public Optional<String> logIfEnded(CommandName start, String address) {
+        if (start == CommandName.START_NEW && swaps.failsHalfway.getAsBoolean()) {
+            return Optional.of("Port 8080 is in use\n" + StartupProgress.HALF_STARTED);
+        }
         return !address.equals(companion) && machine(address).process == Software.NONE
                 ? Optional.of("OutOfMemoryError")
                 : Optional.empty();

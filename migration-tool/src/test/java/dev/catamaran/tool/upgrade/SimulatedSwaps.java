@@ -15,6 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 
 /** What the rolling and the single way add to a {@link SimulatedCluster}. */
 final class SimulatedSwaps implements SwapClient {
@@ -32,6 +33,9 @@ final class SimulatedSwaps implements SwapClient {
 
     /** Its servers never open their port. */
     String hangingRelease = "";
+
+    /** Whether the later release has logged a failed start, and runs on. */
+    BooleanSupplier failsHalfway = () -> false;
 
     /** The release that each server has last reported to its peers. */
     private final Map<String, String> reported = new HashMap<>();

@@ -161,6 +161,24 @@ class SwapTest {
     }
 
     @Test
+    void aSingleServerThatStartsHalfIsUndoneWithItsWrites() {
+        Simulation run = single(1);
+        run.undoesHarm = true;
+        List<RegistryTable> written = new ArrayList<>();
+        run.cluster.swaps.failsHalfway =
+                () -> {
+                    if (!written.contains(run.cluster.acknowledged)) {
+                        written.add(run.cluster.acknowledged);
+                    }
+                    return written.size() > 2;
+                };
+        Result result = run.upgrade();
+        assertEnds(run, result, Outcome.UNDONE, "1.4.2", "half started");
+        assertThat(result.toString()).contains("Port 8080 is in use");
+        assertHolds(run, written.get(2), "half started");
+    }
+
+    @Test
     void aServerThatDoesNotStartIsUndone() {
         for (Simulation simulation : List.of(single(1), cluster(1, "2.3.2", "2.5.1"))) {
             String before = simulation.cluster.leader.version;
