@@ -38,7 +38,8 @@ discover() {
     # The last line counts. That is the shortest name, since an update removes one with a patch level.
     for folder in "${JAVA_HOME:-}" /usr/lib/jvm/* /usr/java/* /usr/local/j* /opt/j* /opt/java/* \
         /usr/lib64/jvm/* /usr/local/java/* /opt/*jdk* "${on_path%/bin/java}"; do
-        if [ -x "$folder/bin/java" ] && as_user test -x "$folder/bin/java"; then
+        # an unset JAVA_HOME would find /bin/java, and its empty name would hide that version
+        if [[ -n $folder && -x $folder/bin/java ]] && as_user test -x "$folder/bin/java"; then
             echo "${#folder} java-$(java_major "$folder")=$folder"
         fi
     done | sort -rn | cut -d' ' -f2-

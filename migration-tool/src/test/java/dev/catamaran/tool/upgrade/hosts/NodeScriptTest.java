@@ -182,6 +182,21 @@ class NodeScriptTest {
     }
 
     @Test
+    void theJavaOnThePathIsFoundWithoutJavaHome() throws Exception {
+        prepare(
+                "mkdir -p jdk/bin; echo 'echo openjdk version \\\"17.0.1\\\"' >jdk/bin/java; chmod"
+                    + " +x jdk/bin/java");
+        // without grep it sees no process of this machine
+        String found =
+                bash("unset JAVA_HOME; PATH=$PWD/jdk/bin:$PATH; grep() { false; }; "
+                                + action("discover"))
+                        .out();
+        assertThat(found.lines())
+                .contains("java-17=" + root.toRealPath().resolve("jdk"))
+                .noneMatch(line -> line.matches("java-\\d+="));
+    }
+
+    @Test
     void rootFollowsNoLinkOfTheServersUser() throws Exception {
         prepare("mkdir -p closed/inside; chmod 0 closed; ln -s ../closed/inside upgrade/catamaran");
         assertThat(bash(action("install-catamaran stamp $dir/catamaran")).error())
