@@ -84,7 +84,7 @@ class WriteDelayIT {
             Thread.currentThread()
                     .setUncaughtExceptionHandler(
                             (thread, failure) -> {
-                                failure.printStackTrace();
+                                thread.getThreadGroup().uncaughtException(thread, failure);
                                 Runtime.getRuntime().halt(1);
                             });
             new InNamespace(
