@@ -21,7 +21,8 @@ function found(matches, text) { return matches ? substr(text, RSTART, RLENGTH) :
 
 function userAgent(text) {
     # These two HTTP libraries pose as browsers.
-    if (match(text, /PowerShell|Hutool/)) return found(1, text)
+    if (index(text, "PowerShell")) return "PowerShell"
+    if (index(text, "Hutool")) return "Hutool"
     if (!match(text, /[ "](Catamaran|Nacos-[A-Za-z#+-]+(:v?[0-9.]+)?|[A-Za-z][A-Za-z_-]*\/v?[0-9]+\.[0-9.]+)/)) return ""
     return substr(found(1, text), 2, 60)
 }
@@ -60,30 +61,30 @@ function reduceQuery(text,    pairs, count, i, at, name) {
 
 # Each shape of call keeps its latest calls in a ring, so that a frequent shape displaces no rare one.
 function remember(shape, call,    slot) {
-    if (!(call in times)) {
+    if (!(call in latest)) {
         if (!(shape in position) && shapes++ >= MAX_SHAPES) return
         slot = position[shape] % CALLS_PER_SHAPE
         if (calls >= MAX_CALLS && !((shape, slot) in ring)) slot = 0
         position[shape] = slot + 1
         if ((shape, slot) in ring) {
-            delete times[ring[shape, slot]]
+            delete latest[ring[shape, slot]]
             delete counts[ring[shape, slot]]
             delete addresses[ring[shape, slot]]
         } else calls++
         ring[shape, slot] = call
     }
     counts[call]++
-    times[call] = found(match($0, /[0-9][0-9]\/[A-Z][a-z][a-z]\/[0-9:]+ [-+][0-9]+/), $0)
-    if (!index(" " addresses[call], " " address " ")) {
-        addresses[call] = substr(address " " addresses[call], 1, ADDRESS_CHARS)
-        sub(/[^ ]+$/, "", addresses[call])
-    }
+    latest[call] = substr(before after, 1, 500)
+    if (!index(" " addresses[call], " " address " ")) addresses[call] = addresses[call] address " "
+    while (length(addresses[call]) > ADDRESS_CHARS) addresses[call] = substr(addresses[call], index(addresses[call], " ") + 1)
 }
 
-match($0, /(GET|HEAD|POST|PUT|PATCH|DELETE) \/[!-~]* HTTP\/[0-9.]+/) {
+# match() is slow in GNU awk, so it is kept away from the long URLs.
+match($0, /(GET|HEAD|POST|PUT|PATCH|DELETE) \//) {
     before = " " substr($0, 1, RSTART - 1)
-    after = substr($0, RSTART + RLENGTH) " "
-    split(found(1, $0), request, " ")
+    split(substr($0, RSTART), request, " ")
+    if (request[3] !~ /^HTTP\/[0-9]\.[0-9]/ || request[2] ~ /[^!-~]/) next
+    after = substr($0, RSTART + length(request[1] " " request[2] " HTTP/1.1")) " "
     if (!match(after, /^[^0-9A-Za-z]+(status[^0-9]+)?[1-5][0-9][0-9][^0-9.]/)) next
     status = substr(after, RLENGTH - 3, 3) + 0
     understood++
@@ -92,8 +93,7 @@ match($0, /(GET|HEAD|POST|PUT|PATCH|DELETE) \/[!-~]* HTTP\/[0-9.]+/) {
     if (agent ~ /^(Catamaran|Nacos-Server|Mozilla)/ || index(request[2], "CATAMARAN_UPGRADE")) next
 
     method = request[1]
-    path = request[2]
-    sub(/[?;&=%].*/, "", path)
+    path = substr(request[2], 1, match(request[2] "?", /[?;&=%]/) - 1)
     gsub(/\/\/+/, "/", path)
     if (index(path, context "/") != 1 || length(path) > 200) next
     path = substr(path, length(context) + 1)
@@ -103,7 +103,7 @@ match($0, /(GET|HEAD|POST|PUT|PATCH|DELETE) \/[!-~]* HTTP\/[0-9.]+/) {
     address = address == "" ? "unknown" : substr(address, 2, 45)
     if (isPeerRoute(path) || isProbe() || path ~ /^\/catamaran\//) next
     # Catamaran's timers on the nodes send no user agent.
-    if (agent == "" && request[3] == "HTTP/1.0" && method != "GET" && path ~ /\/switches$|\/configs?$/) next
+    if (agent == "" && request[3] ~ /^HTTP\/1\.0/ && method != "GET" && path ~ /\/switches$|\/configs?$/) next
 
     reduceQuery(substr(request[2], index(request[2], "?") + 1))
     # The pattern of Nacos's images before 3.0 ends with the status, the size and the duration.
@@ -112,9 +112,10 @@ match($0, /(GET|HEAD|POST|PUT|PATCH|DELETE) \/[!-~]* HTTP\/[0-9.]+/) {
 }
 
 END {
-    for (call in times) {
+    for (call in latest) {
         split(call, fields, OFS)
-        if (withAgent || isClientCall(fields[2], fields[3])) print "call", call, times[call], addresses[call], counts[call]
+        time = found(match(latest[call], /[0-9][0-9]\/[A-Z][a-z][a-z]\/[0-9:]+ [-+][0-9]+/), latest[call])
+        if (withAgent || isClientCall(fields[2], fields[3])) print "call", call, time, addresses[call], counts[call]
     }
     print "end", understood + 0, withAgent + 0
 }

@@ -42,6 +42,6 @@ grep --version 2>/dev/null | grep -q GNU || window=$((window / 8))
 ulimit -v 200000 2>/dev/null
 # Periodic calls fill most of a log. A short stretch shows them all, which leaves time to look for rare ones.
 {
-  recent "$window" | periodic -v | tail -c $((window / 16))
-  recent $((window / 64)) | periodic
+  recent "$window" | periodic -v | tail -c $((window / 32))
+  recent $((window / 128)) | periodic
 } | awk "$program"
