@@ -5,6 +5,7 @@ import static dev.catamaran.tool.release.NacosReleases.version;
 import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.tool.plan.Situation.Storage;
 import dev.catamaran.tool.release.DerbyRemedy;
+import dev.catamaran.tool.release.ReleaseDifferences;
 import dev.catamaran.tool.schema.NacosTables;
 import java.util.ArrayList;
 import java.util.List;
@@ -119,7 +120,8 @@ final class Changes {
                     change(
                             "3.0.0",
                             true,
-                            "v1 and v2 console and admin calls are off by default (410) unless"
+                            "v1 and v2 admin calls, and console calls at the console's port, are"
+                                + " off by default (410) unless"
                                 + " nacos.core.api.compatibility.admin.enabled and"
                                 + " nacos.core.api.compatibility.console.enabled are true; clients"
                                 + " keep working"),
@@ -164,6 +166,7 @@ final class Changes {
                 texts.add(change.text());
             }
         }
+        texts.addAll(ReleaseDifferences.preconditions(here.from().text(), to.text()));
         return texts;
     }
 

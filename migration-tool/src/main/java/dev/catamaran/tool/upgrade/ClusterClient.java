@@ -3,6 +3,7 @@ package dev.catamaran.tool.upgrade;
 import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.tool.live.admin.Order;
 import dev.catamaran.tool.live.admin.OrderResult;
+import dev.catamaran.tool.upgrade.impact.UsageClient;
 import dev.catamaran.tool.upgrade.plan.Client;
 import dev.catamaran.tool.upgrade.plan.Fingerprint;
 import dev.catamaran.tool.upgrade.plan.Inventory;
@@ -96,4 +97,6 @@ public interface ClusterClient {
     List<Client> clients(List<String> nodes) throws IOException;
 
     ContentClient content();
+
+    UsageClient usage();
 }

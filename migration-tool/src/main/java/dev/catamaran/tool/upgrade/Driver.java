@@ -4,6 +4,8 @@ import dev.catamaran.judgement.Phase;
 import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.registry.reconcile.Difference;
 import dev.catamaran.tool.live.admin.OrderResult;
+import dev.catamaran.tool.live.nacos.replay.PublicRoutes;
+import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.upgrade.JobProgress.StepResult;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
@@ -263,6 +265,14 @@ public final class Driver {
             watcher.watch(undoesHarm(), step.disturbsWrites());
             if (step.onlyPrepares() && !step.disturbsWrites()) {
                 watcher.readRarely();
+            }
+            if (step.kind() == Step.Kind.LAST_ROLL
+                    && NacosReleases.is(step.to(), NacosReleases::isNacos3)
+                    && !NacosReleases.is(step.from(), NacosReleases::isNacos3)) {
+                observer.log()
+                        .accept(
+                                "  Before the last server of 2.x stops: "
+                                        + PublicRoutes.balancerAdvice());
             }
             if (step.needsConsent()
                     && job.mark(BEGAN).isEmpty()

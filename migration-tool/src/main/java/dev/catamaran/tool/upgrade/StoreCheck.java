@@ -49,6 +49,11 @@ final class StoreCheck {
         return read.stream().findFirst();
     }
 
+    /** What the first reading found; nothing if there was none. */
+    Map<ContentKey, String> items() {
+        return before.map(Content::items).orElse(Map.of());
+    }
+
     /** The settings whose loss is accepted, or harms nobody. */
     Set<String> dispensable() {
         Set<String> keys = new HashSet<>(accepted);

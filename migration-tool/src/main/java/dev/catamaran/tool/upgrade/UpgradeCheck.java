@@ -1,8 +1,10 @@
 package dev.catamaran.tool.upgrade;
 
 import dev.catamaran.tool.companion.SecurityNotes;
+import dev.catamaran.tool.release.ReleaseDifferences;
 import dev.catamaran.tool.upgrade.callers.AccessLog;
 import dev.catamaran.tool.upgrade.file.Way;
+import dev.catamaran.tool.upgrade.impact.ImpactCheck;
 import dev.catamaran.tool.upgrade.plan.Baseline;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
 import dev.catamaran.tool.upgrade.plan.Client;
@@ -125,7 +127,20 @@ public record UpgradeCheck(Observer observer, Platform platform) {
                                 observer.log())
                         : AccessLog.NONE;
         result = result.and(CheckResult.ofNotes(accessLog.notes()));
-        result = result.and(secondJob(result, accepted));
+        List<String> targets =
+                new ArrayList<>(staged ? List.of(ReleaseDifferences.MEMBER) : List.of());
+        targets.addAll(result.releases());
+        result = result.and(secondJob(result, accepted, targets));
+        if (healthy) {
+            result =
+                    result.and(
+                            new ImpactCheck(observer.cluster().usage(), cluster, accepted)
+                                    .run(
+                                            targets,
+                                            store.items(),
+                                            result.clients(),
+                                            accessLog.calls()));
+        }
         return staged
                 ? result
                 : result.and(
@@ -197,7 +212,8 @@ public record UpgradeCheck(Observer observer, Platform platform) {
                                 .formatted(over.size(), Baseline.some(over)));
     }
 
-    private CheckResult secondJob(CheckResult first, Set<String> accepted)
+    /** Checks the release of {@code then}, and adds it to {@code targets}. */
+    private CheckResult secondJob(CheckResult first, Set<String> accepted, List<String> targets)
             throws InterruptedException {
         Optional<String> then = observer.file().then();
         if (then.isEmpty() || !first.findings().isEmpty()) {
@@ -205,6 +221,7 @@ public record UpgradeCheck(Observer observer, Platform platform) {
         }
         try {
             String target = platform.inspector().releaseIn(then.get());
+            targets.add(target);
             return new CheckResult(
                     SecondJob.obstacle(first.target(), target, accepted).stream().toList(),
                     List.of(

@@ -9,6 +9,8 @@ import dev.catamaran.tool.live.admin.Order;
 import dev.catamaran.tool.live.admin.OrderResult;
 import dev.catamaran.tool.live.admin.Reason;
 import dev.catamaran.tool.upgrade.file.CommandName;
+import dev.catamaran.tool.upgrade.impact.Usage;
+import dev.catamaran.tool.upgrade.impact.UsageClient;
 import dev.catamaran.tool.upgrade.node.StartupProgress;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
 import dev.catamaran.tool.upgrade.plan.Client;
@@ -580,6 +582,21 @@ final class SimulatedCluster implements ClusterClient, Platform, PlatformInspect
     @Override
     public SwapClient swaps() {
         return swaps;
+    }
+
+    @Override
+    public UsageClient usage() {
+        return new UsageClient() {
+            @Override
+            public List<Usage.Listener> listeners(String address, List<Client> clients) {
+                return List.of();
+            }
+
+            @Override
+            public boolean requiresLogin(String address) {
+                return true;
+            }
+        };
     }
 
     @Override

@@ -8,6 +8,7 @@ import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.registry.records.ServiceEntry;
 import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.registry.records.ServiceRecord;
+import dev.catamaran.tool.model.config.ContentKey;
 import dev.catamaran.tool.upgrade.Driver.Outcome;
 import dev.catamaran.tool.upgrade.Driver.Result;
 import dev.catamaran.tool.upgrade.plan.Baseline;
@@ -292,6 +293,15 @@ class SwapTest {
                 .doesNotContain("10.1.1.2");
         simulation.accepted = Set.of("untested-target", "clients-cut-off");
         assertEnds(simulation, simulation.upgrade(), Outcome.UPGRADED, "3.2.0", "accepted");
+    }
+
+    @Test
+    void aConfigThatTheTargetWouldHideIsRefusedBeforeAnyChange() {
+        Simulation simulation = cluster(1, "2.2.3", "2.5.1");
+        simulation.cluster.content.publish(
+                ContentKey.of(ContentKey.Type.CONFIG, List.of("public", "G", "rules")), "kept");
+        assertThat(simulation.upgrade().message()).contains("namespace-changed", "public/G/rules");
+        assertThat(simulation.cluster.changes).isZero();
     }
 
     @Test

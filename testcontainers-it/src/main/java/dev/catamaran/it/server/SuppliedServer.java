@@ -55,7 +55,10 @@ public record SuppliedServer(SuppliedNacos nacos, Map<String, String> settings, 
     @Override
     public void prepare(Seat seat) throws IOException {
         Properties all = new Properties();
-        all.setProperty("server.port", Integer.toString(Addresses.port(seat.address())));
+        // the console of 3.x would take server.port too
+        all.setProperty(
+                nacos.distribution().is("3") ? "nacos.server.main.port" : "server.port",
+                Integer.toString(Addresses.port(seat.address())));
         all.setProperty("server.address", Addresses.host(seat.address()));
         all.setProperty("server.tomcat.basedir", seat.home().resolve("tomcat").toString());
         all.setProperty("server.tomcat.accesslog.enabled", "false");
@@ -100,7 +103,12 @@ public record SuppliedServer(SuppliedNacos nacos, Map<String, String> settings, 
                 List.of(
                         "-jar",
                         nacos.distribution().jar().toString(),
-                        "--spring.config.additional-location=file:" + home.resolve("conf") + "/"));
+                        // 1.3 reads its login switch only from the last of these locations
+                        (nacos.distribution().is("1.3")
+                                        ? "--spring.config.location=classpath:/,file:"
+                                        : "--spring.config.additional-location=file:")
+                                + home.resolve("conf")
+                                + "/"));
         return ChildCommand.endingWithThisJvm(command);
     }
 

@@ -46,8 +46,11 @@ final class GrpcConnection implements AutoCloseable {
                         "labels",
                         Map.of("module", module, "source", "sdk"));
         stream.sendMessage(
-                Payload.of(
-                        "ConnectionSetupRequest", JsonMapper.shared().writeValueAsString(setup)));
+                new Payload(
+                        "ConnectionSetupRequest",
+                        Map.of(),
+                        JsonMapper.shared().writeValueAsBytes(setup),
+                        "127.0.0.1"));
         await(address + " to take a " + module + " connection")
                 .atMost(LIMIT)
                 .until(
@@ -57,15 +60,21 @@ final class GrpcConnection implements AutoCloseable {
 
     /** Returns 200 for success, else the error code of the response. */
     int send(String type, Map<String, ?> fields, Map<String, String> headers) {
+        return status(request(type, fields, headers));
+    }
+
+    static int status(JsonNode body) {
+        return body.path("resultCode").asInt(0) == 200 ? 200 : body.path("errorCode").asInt(0);
+    }
+
+    JsonNode request(String type, Map<String, ?> fields, Map<String, String> headers) {
         Payload response =
                 ClientCalls.blockingUnaryCall(
                         channel,
                         RpcPort.REQUEST,
                         CallOptions.DEFAULT.withDeadlineAfter(LIMIT.toSeconds(), TimeUnit.SECONDS),
                         new Payload(type, headers, JsonMapper.shared().writeValueAsBytes(fields)));
-        JsonNode body =
-                JsonMapper.shared().readTree(new String(response.json(), StandardCharsets.UTF_8));
-        return body.path("resultCode").asInt(0) == 200 ? 200 : body.path("errorCode").asInt(0);
+        return JsonMapper.shared().readTree(new String(response.json(), StandardCharsets.UTF_8));
     }
 
     @Override

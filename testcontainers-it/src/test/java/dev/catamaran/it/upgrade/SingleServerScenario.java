@@ -21,7 +21,7 @@ record SingleServerScenario(ClusterRun run, Scenario row) {
 
     private static final String SEED =
             """
-            call POST console/namespaces -d 'customNamespaceId=shop&namespaceName=Shop&namespaceDesc=kept'
+            call POST console/namespaces -A Catamaran-Test -d 'customNamespaceId=shop&namespaceName=Shop&namespaceDesc=kept'
             for value in first second third; do call POST cs/configs -d "$config&content=$value"; done
             call POST cs/configs -H 'betaIps: 127.9.9.9' -d "$config&content=beta-value"
             call POST ns/service -d 'namespaceId=shop&serviceName=db&protectThreshold=0.5&metadata=team=a'

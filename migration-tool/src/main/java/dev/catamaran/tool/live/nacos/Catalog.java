@@ -304,6 +304,20 @@ public record Catalog(Transport transport, ServerKind kind) {
         return subscribers;
     }
 
+    /** The configs that the clients at an IP listen to, at any member. */
+    public List<ConfigKey> listenedToBy(String ip) throws IOException {
+        ServerReply reply =
+                transport.send(get("/v1/cs/listener").with("ip", ip).with("all", "true"));
+        List<ConfigKey> configs = new ArrayList<>();
+        for (String key :
+                reply.requireOk().json().path("lisentersGroupkeyStatus").propertyNames()) {
+            // dataId+group, or dataId+group+tenant
+            String[] parts = (key + "++").split("\\+", -1);
+            configs.add(new ConfigKey(parts[2], parts[1], parts[0]));
+        }
+        return configs;
+    }
+
     /** The IPs of the clients that listen to a config, at any member. */
     public Set<String> listeners(ConfigKey key) throws IOException {
         ServerReply reply =

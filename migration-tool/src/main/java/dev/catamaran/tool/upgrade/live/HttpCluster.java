@@ -17,7 +17,9 @@ import dev.catamaran.tool.upgrade.ContentClient;
 import dev.catamaran.tool.upgrade.RestartClient;
 import dev.catamaran.tool.upgrade.SwapClient;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
+import dev.catamaran.tool.upgrade.impact.UsageClient;
 import dev.catamaran.tool.upgrade.plan.Client;
+import dev.catamaran.tool.upgrade.plan.Finding;
 import dev.catamaran.tool.upgrade.plan.Fingerprint;
 import dev.catamaran.tool.upgrade.plan.Inventory;
 import dev.catamaran.tool.upgrade.plan.NodeState;
@@ -131,6 +133,11 @@ public final class HttpCluster implements ClusterClient, AutoCloseable {
     @Override
     public SwapClient swaps() {
         return new HttpSwapClient(this::reader);
+    }
+
+    @Override
+    public UsageClient usage() {
+        return new HttpUsageClient(this::reader);
     }
 
     @Override

@@ -1,0 +1,78 @@
+package dev.catamaran.tool.live.nacos.replay;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Classifies the HTTP routes that applications and scripts call, and knows their successors. */
+public final class PublicRoutes {
+    private static final String METRICS = "/v1/ns/operator/metrics";
+
+    /** The parameters by which Nacos picks another handler for the same path. */
+    private static final List<String> SELECTORS =
+            List.of("search", "show", "beta", "export", "exportV2", "import", "clone");
+
+    private PublicRoutes() {}
+
+    /** No route of the console answers on both sides of a roll to 3.x. */
+    public static String balancerAdvice() {
+        return "Nacos 3.x does not serve /v1/console/ or /v2/console/ at its main port. A load"
+                + " balancer that checks /v1/console/health/ must use a TCP check or "
+                + METRICS
+                + " instead, which both releases answer.";
+    }
+
+    /** Names a call's route as the release table does, such as {@code GET /path?show=all}. */
+    public static String of(String method, String path, Map<String, String> parameters) {
+        // Spring answers these with the handler for GET, and load balancers send them
+        return method.replaceFirst("HEAD|OPTIONS", "GET")
+                + " "
+                + path.replaceFirst("/$", "")
+                + SELECTORS.stream()
+                        .filter(parameters::containsKey)
+                        .findFirst()
+                        .map(name -> "?" + name + "=" + parameters.get(name))
+                        .orElse("");
+    }
+
+    /** The API's version, if the route reads or publishes the content of one config. */
+    public static Optional<String> configApi(String route) {
+        return route.matches("(GET|POST) (/v1/cs/configs|/v2/cs/config)")
+                ? Optional.of(route.split("/", -1)[1])
+                : Optional.empty();
+    }
+
+    public static boolean isNaming(String path) {
+        return path.matches("/v[12]/ns/.*");
+    }
+
+    /** Whether the route only tells that a server is up. */
+    public static boolean isHealthCheck(String route) {
+        return route.matches("GET /v[12]/console/(health/\\w+|server/state)");
+    }
+
+    /** The call that adds a permission; the console offers only whole namespaces. */
+    public static String grant(String role, String resource, String action) {
+        return "POST /v1/auth/permissions with role=%s&resource=%s&action=%s"
+                .formatted(role, resource, action);
+    }
+
+    /** What a caller of a removed route should use. */
+    public static String replacement(String route) {
+        if (isHealthCheck(route)) {
+            return "a TCP check or " + METRICS + ", which both releases answer";
+        } else if (route.contains("/console/namespace")) {
+            return "/v3/admin/core/namespace (to list them, /v3/admin/core/namespace/list) after"
+                    + " the upgrade";
+        } else if (route.contains("/auth/")) {
+            return "the same route with search=accurate";
+        } else if (route.contains("/health/instance")) {
+            return "PUT /v1/ns/instance with the parameter enabled";
+        } else if (route.contains("/v2/ns/")) {
+            return route.replace("/v2/", "/v1/");
+        } else if (route.contains("/ns/api/")) {
+            return "/v1/ns/instance/list and /v1/ns/service/list";
+        }
+        return route.endsWith("/metrics") ? METRICS : "/v1/core/cluster/nodes";
+    }
+}

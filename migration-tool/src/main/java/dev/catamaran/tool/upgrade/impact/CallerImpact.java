@@ -1,0 +1,132 @@
+package dev.catamaran.tool.upgrade.impact;
+
+import dev.catamaran.tool.live.nacos.replay.PublicRoutes;
+import dev.catamaran.tool.release.NacosReleases;
+import dev.catamaran.tool.release.ReleaseDifferences;
+import dev.catamaran.tool.upgrade.callers.LoggedCall;
+import dev.catamaran.tool.upgrade.plan.CheckResult;
+import dev.catamaran.tool.upgrade.plan.Finding;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Turns the table of release differences and the evidence of use into findings. Pure. */
+public final class CallerImpact {
+
+    /**
+     * A corrected caller stays in the access log, so the operator can accept calls up to a time.
+     */
+    private static final String CALLS_UNTIL = "calls-until=";
+
+    private CallerImpact() {}
+
+    /**
+     * Compares each running release with each later one that will serve its callers.
+     *
+     * @param targets may include {@link ReleaseDifferences#MEMBER}
+     */
+    public static CheckResult assess(
+            Collection<String> running, List<String> targets, Usage all, Set<String> accepted) {
+        List<Finding> findings = new ArrayList<>();
+        List<String> notes = new ArrayList<>();
+        for (String key : accepted) {
+            if (key.startsWith(CALLS_UNTIL) && cutoff(key).isEmpty()) {
+                findings.add(
+                        new Finding(
+                                "",
+                                "calls-until",
+                                "--accept " + key + " names no time",
+                                "write it as calls-until=2026-01-31T08:00:00Z"));
+            }
+        }
+        Usage usage =
+                new Usage(
+                        all.content(),
+                        all.calls().stream()
+                                .filter(call -> !isBeforeCutoff(call, accepted))
+                                .toList(),
+                        all.listeners(),
+                        all.authEnabled());
+        for (String from : running) {
+            for (String to : targets) {
+                RouteImpact routes = new RouteImpact(from, to, usage);
+                if (to.equals(ReleaseDifferences.MEMBER)) {
+                    notes.addAll(routes.notes());
+                    findings.addAll(new PermissionImpact(from, to, usage).findings());
+                } else if (NacosReleases.version(from).compareTo(NacosReleases.version(to)) < 0) {
+                    notes.addAll(routes.notes());
+                    findings.addAll(routes.findings());
+                    findings.addAll(new NamespaceImpact(from, to, usage).findings());
+                    findings.addAll(new PermissionImpact(from, to, usage).findings());
+                    if (NacosReleases.renamesDefaultNamespace(
+                            NacosReleases.version(from), NacosReleases.version(to))) {
+                        notes.add(
+                                PublicRoutes.balancerAdvice()
+                                        + " Change that before the first step.");
+                    }
+                }
+            }
+        }
+        findings.stream()
+                .filter(one -> accepted.contains(one.check()))
+                .forEach(one -> notes.add("You have accepted that " + one.evidence() + "."));
+        return new CheckResult(
+                findings.stream()
+                        .filter(one -> !accepted.contains(one.check()))
+                        .distinct()
+                        .toList(),
+                notes.stream().distinct().map(note -> CheckResult.CALLERS + note).toList());
+    }
+
+    /** Whether a different answer to this call is already accepted, or is judged here alone. */
+    public static boolean isAccepted(LoggedCall call, Set<String> accepted) {
+        String route = route(call);
+        return isBeforeCutoff(call, accepted)
+                || PublicRoutes.isHealthCheck(route)
+                || (accepted.contains(RouteImpact.REMOVED)
+                        && ReleaseDifferences.probes().contains(ReleaseDifferences.ROUTE + route))
+                || (accepted.contains(NamespaceImpact.CHANGED)
+                        && NamespaceImpact.ALIASES.contains(call.namespace()));
+    }
+
+    static String route(LoggedCall call) {
+        return PublicRoutes.of(call.method(), call.path(), call.parameters());
+    }
+
+    /** The end of a remedy: how to go on with these calls in the log. */
+    static String howToGoOn(List<LoggedCall> calls, String check) {
+        return calls.stream()
+                        .flatMap(call -> call.lastSeen().stream())
+                        .max(Comparator.naturalOrder())
+                        .map(
+                                last ->
+                                        ". Once these calls have ended, add --accept "
+                                                + CALLS_UNTIL
+                                                + last)
+                        .orElse("")
+                + ". To upgrade regardless, add --accept "
+                + check;
+    }
+
+    private static boolean isBeforeCutoff(LoggedCall call, Set<String> accepted) {
+        return accepted.stream()
+                .filter(key -> key.startsWith(CALLS_UNTIL))
+                .flatMap(key -> cutoff(key).stream())
+                .anyMatch(
+                        cutoff ->
+                                call.lastSeen().filter(seen -> !seen.isAfter(cutoff)).isPresent());
+    }
+
+    private static Optional<Instant> cutoff(String key) {
+        try {
+            return Optional.of(Instant.parse(key.substring(CALLS_UNTIL.length())));
+        } catch (DateTimeParseException e) {
+            return Optional.empty();
+        }
+    }
+}

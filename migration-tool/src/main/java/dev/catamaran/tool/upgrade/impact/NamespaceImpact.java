@@ -1,0 +1,180 @@
+package dev.catamaran.tool.upgrade.impact;
+
+import static dev.catamaran.tool.release.ReleaseDifferences.DEFAULT;
+import static dev.catamaran.tool.release.ReleaseDifferences.MISSING;
+import static dev.catamaran.tool.release.ReleaseDifferences.SEPARATE;
+
+import dev.catamaran.tool.live.nacos.replay.PublicRoutes;
+import dev.catamaran.tool.model.config.ConfigKey;
+import dev.catamaran.tool.release.NacosReleases;
+import dev.catamaran.tool.release.ReleaseDifferences.Call;
+import dev.catamaran.tool.upgrade.callers.LoggedCall;
+import dev.catamaran.tool.upgrade.plan.Baseline;
+import dev.catamaran.tool.upgrade.plan.Client;
+import dev.catamaran.tool.upgrade.plan.Finding;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds configs and callers whose namespace ID names other data on the target. */
+record NamespaceImpact(String from, String to, Usage usage) {
+    static final String CHANGED = "namespace-changed";
+
+    /** The IDs that some releases take for the default namespace, and others for a separate one. */
+    static final List<String> ALIASES = List.of(ConfigKey.PUBLIC, "null");
+
+    List<Finding> findings() {
+        return ALIASES.stream()
+                .flatMap(id -> Stream.of(hiddenConfigs(id), loggedCalls(id), listeners(id)))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    private Optional<Finding> hiddenConfigs(String id) {
+        List<Call> reads =
+                Call.all().stream()
+                        .filter(
+                                call ->
+                                        call.operation().equals("read")
+                                                && call.namespace().equals(id)
+                                                && call.reaches(from).equals(SEPARATE))
+                        .toList();
+        List<ConfigKey> hidden =
+                usage.configsIn(id)
+                        .filter(config -> reads.stream().anyMatch(read -> differs(read, config)))
+                        .toList();
+        return hidden.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        new Finding(
+                                "",
+                                CHANGED,
+                                "Nacos %s takes the namespace ID %s for the default namespace, and so hides the configs stored under that ID: %s"
+                                        .formatted(to, id, Baseline.some(hidden)),
+                                "publish each with the same content in the default namespace;"
+                                        + " catamaran export --include configs saves their content"
+                                        + CallerImpact.howToGoOn(List.of(), CHANGED)));
+    }
+
+    private Optional<Finding> loggedCalls(String id) {
+        List<LoggedCall> calls =
+                usage.calls().stream()
+                        .filter(call -> call.namespace().equals(id) && differs(call))
+                        .toList();
+        if (calls.isEmpty()) {
+            return Optional.empty();
+        }
+        String otherTarget =
+                Stream.of("2.5.2", "3.0.3")
+                        .filter(
+                                other ->
+                                        NacosReleases.version(other)
+                                                        .compareTo(NacosReleases.version(to))
+                                                > 0)
+                        .filter(
+                                other ->
+                                        calls.stream()
+                                                .noneMatch(
+                                                        new NamespaceImpact(from, other, usage)
+                                                                ::differs))
+                        .findFirst()
+                        .map(
+                                other ->
+                                        "take Nacos "
+                                                + other
+                                                + " instead, which answers as today, or ")
+                        .orElse("");
+        return Optional.of(
+                new Finding(
+                        "",
+                        CHANGED,
+                        "on Nacos %s, the namespace ID %s names other configs in %s, which is called by %s"
+                                .formatted(
+                                        to,
+                                        id,
+                                        Baseline.some(
+                                                calls.stream().map(CallerImpact::route).toList()),
+                                        LoggedCall.describeCallers(calls)),
+                        otherTarget
+                                + "have these callers leave the namespace empty"
+                                + CallerImpact.howToGoOn(calls, CHANGED)));
+    }
+
+    private Optional<Finding> listeners(String id) {
+        List<Usage.Listener> affected =
+                usage.listeners().stream()
+                        .filter(one -> one.config().namespace().equals(id) && differs(one))
+                        .toList();
+        return affected.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        new Finding(
+                                "",
+                                CHANGED,
+                                "on Nacos %s, clients with the namespace ID %s get other content or no updates for %s. Listening now: %s"
+                                        .formatted(
+                                                to,
+                                                id,
+                                                Baseline.some(
+                                                        affected.stream()
+                                                                .map(Usage.Listener::config)
+                                                                .toList()),
+                                                String.join(
+                                                        "; ",
+                                                        Client.describe(
+                                                                affected.stream()
+                                                                        .map(Usage.Listener::client)
+                                                                        .toList()))),
+                                "put the configs that they need into the default namespace, and"
+                                        + " restart them with an empty namespace"
+                                        + CallerImpact.howToGoOn(List.of(), CHANGED)));
+    }
+
+    private boolean differs(LoggedCall logged) {
+        Optional<String> api = PublicRoutes.configApi(CallerImpact.route(logged));
+        if (api.isEmpty()) {
+            return false;
+        }
+        Call call =
+                new Call(
+                        logged.method().equals("POST") ? "write" : "read",
+                        api.get(),
+                        logged.namespace());
+        String group = logged.parameters().get("group");
+        String dataId = logged.parameters().get("dataId");
+        return (call.isWrite() || group == null || dataId == null || usage.content().isEmpty())
+                ? moves(call)
+                : differs(call, new ConfigKey(logged.namespace(), group, dataId));
+    }
+
+    /** A client that reads one namespace and listens to another is not told of changes. */
+    private boolean differs(Usage.Listener listener) {
+        ConfigKey config = listener.config();
+        String protocol = listener.client().grpc() ? "grpc" : "v1";
+        Call read = new Call("read", protocol, config.namespace());
+        Call listen = new Call("listen", protocol, config.namespace());
+        return differs(read, config)
+                || (served(read, config, from).isPresent()
+                        && read.reaches(from).equals(listen.reaches(from))
+                        && !read.reaches(to).equals(listen.reaches(to)));
+    }
+
+    private boolean differs(Call read, ConfigKey config) {
+        return moves(read) && !served(read, config, from).equals(served(read, config, to));
+    }
+
+    private boolean moves(Call call) {
+        return !call.reaches(from).equals(MISSING) && !call.reaches(from).equals(call.reaches(to));
+    }
+
+    /** The MD5 of what a read would get from today's rows. */
+    private Optional<String> served(Call read, ConfigKey config, String release) {
+        if (!read.reaches(release).equals(DEFAULT)) {
+            return usage.md5(read.namespace(), config);
+        }
+        // 3.x merges both IDs; conflicts between them have a finding of their own
+        return usage.md5(ConfigKey.PUBLIC, config)
+                .filter(any -> NacosReleases.is(release, NacosReleases::isNacos3))
+                .or(() -> usage.md5("", config));
+    }
+}

@@ -1,0 +1,253 @@
+package dev.catamaran.tool.upgrade.impact;
+
+import static dev.catamaran.tool.release.ReleaseDifferences.DEFAULT;
+
+import dev.catamaran.tool.live.nacos.replay.PublicRoutes;
+import dev.catamaran.tool.model.config.ConfigKey;
+import dev.catamaran.tool.model.config.ContentKey;
+import dev.catamaran.tool.release.ReleaseDifferences;
+import dev.catamaran.tool.release.ReleaseDifferences.Call;
+import dev.catamaran.tool.upgrade.callers.LoggedCall;
+import dev.catamaran.tool.upgrade.plan.Baseline;
+import dev.catamaran.tool.upgrade.plan.Finding;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Finds users who lose or gain a right, because releases spell the default namespace differently.
+ */
+record PermissionImpact(String from, String to, Usage usage) {
+    private static final String LOST = "permission-lost";
+    private static final String WIDENED = "permission-widened";
+    private static final List<Call> CALLS =
+            Call.all().stream().filter(call -> !call.namespace().equals("null")).toList();
+
+    /** A stored permission. Its resource is {@code namespace:group:type/name}, with wildcards. */
+    private record Permission(String role, String resource, String action) {
+        /** The resource without its namespace, narrowed to the call's type if it covers both. */
+        String scope(Call call) {
+            String scope = resource.substring(resource.indexOf(':') + 1);
+            return (scope.equals("*") ? "*:*" : scope)
+                    .replaceFirst(":\\*$", ":" + type(call) + "/*");
+        }
+
+        boolean allows(Call call, String scope, String release) {
+            String pattern = Pattern.quote(resource).replace("*", "\\E.*\\Q");
+            return action.contains(actionOf(call))
+                    && !scope.contains(call.isNaming() ? ":config/" : ":naming/")
+                    && Stream.of("", ConfigKey.PUBLIC)
+                            .anyMatch(
+                                    prefix ->
+                                            (prefix + ":" + scope).matches(pattern)
+                                                    && call.isAllowedBy(prefix, release));
+        }
+
+        @Override
+        public String toString() {
+            return "the permission %s (%s) of the role %s".formatted(resource, action, role);
+        }
+    }
+
+    List<Finding> findings() {
+        if (!usage.authEnabled()) {
+            return List.of();
+        }
+        List<Permission> permissions =
+                usage.rows(ContentKey.Type.PERMISSION)
+                        .filter(row -> row.size() == 3)
+                        .map(row -> new Permission(row.get(0), row.get(1), row.get(2)))
+                        .sorted(Comparator.comparing(Permission::toString))
+                        .toList();
+        Map<String, Set<String>> rolesByUser = new TreeMap<>();
+        usage.rows(ContentKey.Type.ROLE)
+                .filter(row -> row.size() == 2)
+                .forEach(
+                        row ->
+                                rolesByUser
+                                        .computeIfAbsent(row.get(1), user -> new HashSet<>())
+                                        .add(row.get(0)));
+        Map<Set<String>, List<String>> usersByRoles = new LinkedHashMap<>();
+        rolesByUser.forEach(
+                (user, roles) ->
+                        usersByRoles.computeIfAbsent(roles, same -> new ArrayList<>()).add(user));
+        usersByRoles.keySet().removeIf(roles -> roles.contains("ROLE_ADMIN"));
+
+        boolean hasPublicConfigs = usage.configsIn(ConfigKey.PUBLIC).findAny().isPresent();
+        List<Call> useful =
+                CALLS.stream()
+                        .filter(call -> hasPublicConfigs || call.reaches(from).equals(DEFAULT))
+                        .toList();
+        List<Finding> findings = new ArrayList<>();
+        usersByRoles.forEach(
+                (roles, users) -> {
+                    List<Permission> held =
+                            permissions.stream().filter(one -> roles.contains(one.role())).toList();
+                    for (Permission permission : held) {
+                        lost(permission, held, useful, users).ifPresent(findings::add);
+                        widened(permission, held, users).ifPresent(findings::add);
+                    }
+                });
+        lostInNullNamespace(permissions).ifPresent(findings::add);
+        return findings;
+    }
+
+    /** Before 3.x, a permission for the default namespace also covers the services in "null". */
+    private Optional<Finding> lostInNullNamespace(List<Permission> permissions) {
+        Call list = new Call("list", "v1", "null");
+        List<LoggedCall> calls =
+                usage.calls().stream()
+                        .filter(
+                                call ->
+                                        call.namespace().equals("null")
+                                                && PublicRoutes.isNaming(call.path()))
+                        .toList();
+        if (calls.isEmpty()
+                || !list.isAllowedBy("", from)
+                || list.isAllowedBy("", to)
+                || permissions.stream().noneMatch(one -> one.resource().startsWith(":"))
+                || permissions.stream().anyMatch(one -> one.resource().startsWith("null:"))) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                new Finding(
+                        "",
+                        LOST,
+                        "on %s, permissions for the default namespace do not cover the services in the namespace null, which are used by %s"
+                                .formatted(server(), LoggedCall.describeCallers(calls)),
+                        "give their role null:*:naming/*" + CallerImpact.howToGoOn(calls, LOST)));
+    }
+
+    private Optional<Finding> lost(
+            Permission permission, List<Permission> held, List<Call> useful, List<String> users) {
+        List<Call> lost =
+                allowed(permission, useful, from)
+                        .filter(
+                                call ->
+                                        held.stream()
+                                                .noneMatch(
+                                                        one ->
+                                                                one.allows(
+                                                                        call,
+                                                                        permission.scope(call),
+                                                                        to)))
+                        .toList();
+        return lost.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        new Finding(
+                                "",
+                                LOST,
+                                "on %s, %s no longer lets %s %s"
+                                        .formatted(
+                                                server(),
+                                                permission,
+                                                Baseline.some(users),
+                                                Baseline.some(lost)),
+                                "give that role "
+                                        + grants(permission, lost, to)
+                                        + CallerImpact.howToGoOn(List.of(), LOST)));
+    }
+
+    /** A right that a user already has by another protocol or spelling is not new. */
+    private Optional<Finding> widened(
+            Permission permission, List<Permission> held, List<String> users) {
+        List<Call> before = inDefaultNamespace(from);
+        List<String> gained =
+                allowed(permission, inDefaultNamespace(to), to)
+                        .filter(
+                                call ->
+                                        before.stream()
+                                                .filter(old -> right(old).equals(right(call)))
+                                                .noneMatch(
+                                                        old ->
+                                                                held.stream()
+                                                                        .anyMatch(
+                                                                                one ->
+                                                                                        one.allows(
+                                                                                                old,
+                                                                                                permission
+                                                                                                        .scope(
+                                                                                                                call),
+                                                                                                from))))
+                        .map(PermissionImpact::right)
+                        .distinct()
+                        .toList();
+        if (gained.isEmpty()) {
+            return Optional.empty();
+        }
+        List<Call> kept = allowed(permission, before, from).toList();
+        return Optional.of(
+                new Finding(
+                        "",
+                        WIDENED,
+                        "on %s, %s also lets %s %s in the default namespace"
+                                .formatted(
+                                        server(),
+                                        permission,
+                                        Baseline.some(users),
+                                        String.join(", ", gained)),
+                        (kept.isEmpty()
+                                        ? "delete that permission"
+                                        : "replace that permission with "
+                                                + grants(permission, kept, from))
+                                + CallerImpact.howToGoOn(List.of(), WIDENED)));
+    }
+
+    private static Stream<Call> allowed(Permission permission, List<Call> calls, String release) {
+        return calls.stream()
+                .filter(call -> permission.allows(call, permission.scope(call), release));
+    }
+
+    private static List<Call> inDefaultNamespace(String release) {
+        return CALLS.stream().filter(call -> call.reaches(release).equals(DEFAULT)).toList();
+    }
+
+    /** The narrowest permissions with which a release allows these calls. */
+    private static String grants(Permission permission, List<Call> calls, String release) {
+        Map<String, Set<String>> actions = new TreeMap<>();
+        for (Call call : calls) {
+            String prefix = call.isAllowedBy("", release) ? "" : ConfigKey.PUBLIC;
+            actions.computeIfAbsent(
+                            prefix + ":" + permission.scope(call), resource -> new TreeSet<>())
+                    .add(actionOf(call));
+        }
+        return actions.entrySet().stream()
+                .map(
+                        one ->
+                                "%s (%s)"
+                                        .formatted(
+                                                one.getKey(),
+                                                PublicRoutes.grant(
+                                                        permission.role(),
+                                                        one.getKey(),
+                                                        String.join("", one.getValue()))))
+                .collect(Collectors.joining(" and "));
+    }
+
+    private String server() {
+        return to.equals(ReleaseDifferences.MEMBER) ? "the temporary members" : "Nacos " + to;
+    }
+
+    private static String right(Call call) {
+        return (call.isWrite() ? "write " : "read ") + (call.isNaming() ? "services" : "configs");
+    }
+
+    private static String type(Call call) {
+        return call.isNaming() ? "naming" : "config";
+    }
+
+    private static String actionOf(Call call) {
+        return call.isWrite() ? "w" : "r";
+    }
+}

@@ -1,0 +1,13 @@
+package dev.catamaran.tool.upgrade.impact;
+
+import dev.catamaran.tool.upgrade.plan.Client;
+import java.io.IOException;
+import java.util.List;
+
+/** Asks a running server for the part of {@link Usage} that is neither stored nor logged. */
+public interface UsageClient {
+    /** The configs that these clients listen to, at any server of this node's cluster. */
+    List<Usage.Listener> listeners(String address, List<Client> clients) throws IOException;
+
+    boolean requiresLogin(String address) throws IOException;
+}

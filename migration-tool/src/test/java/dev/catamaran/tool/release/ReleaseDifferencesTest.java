@@ -1,0 +1,80 @@
+package dev.catamaran.tool.release;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.catamaran.judgement.MemberVersion;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class ReleaseDifferencesTest {
+    private static final String TABLE_HEAD =
+            "| Calls | Answer, from each release on | At a member |\n|---|---|---|\n";
+
+    @Test
+    void thePreconditionsNameOnlyWhatAnUpgradeCrosses() {
+        assertThat(ReleaseDifferences.preconditions("2.5.2", "3.0.3").toString())
+                .contains("/v1/console/namespaces", "permission")
+                .doesNotContain("/v1/ns/raft");
+        assertThat(ReleaseDifferences.preconditions("1.4.3", "2.5.1").toString())
+                .contains("read configs over HTTP");
+        assertThat(ReleaseDifferences.preconditions("1.4.3", "2.5.2").toString())
+                .doesNotContain("read configs over HTTP");
+        assertThat(ReleaseDifferences.preconditions("2.5.2", "2.5.2")).isEmpty();
+    }
+
+    @Test
+    void theManualShowsTheTable() throws IOException {
+        Path page = Path.of("../docs/reference/release-differences.md");
+        String text = Files.readString(page);
+        String expected = text.substring(0, text.indexOf(TABLE_HEAD)) + table();
+        if (Boolean.getBoolean("manual.update")) {
+            Files.writeString(page, expected);
+        }
+        assertThat(Files.readString(page))
+                .as("rewrite it with -Dmanual.update=true")
+                .isEqualTo(expected);
+    }
+
+    /** One row for all calls that changed alike. */
+    private static String table() {
+        List<String> releases =
+                Stream.concat(
+                                NacosReleases.ALL.stream().map(MemberVersion::text),
+                                Stream.of("2.5.2", "3.1.1"))
+                        .distinct()
+                        .sorted()
+                        .toList();
+        Map<String, List<String>> rows = new LinkedHashMap<>();
+        for (String probe : ReleaseDifferences.probes()) {
+            List<String> changes = new ArrayList<>();
+            String last = ReleaseDifferences.MISSING;
+            for (String release : releases) {
+                String answer = ReleaseDifferences.answer(probe, release);
+                if (!answer.equals(last)) {
+                    changes.add(release + " `" + answer + "`");
+                }
+                last = answer;
+            }
+            String member = ReleaseDifferences.answer(probe, ReleaseDifferences.MEMBER);
+            if (changes.size() > 1 || !member.equals(last)) {
+                rows.computeIfAbsent(
+                                String.join("<br>", changes) + " | `" + member + "`",
+                                same -> new ArrayList<>())
+                        .add("`" + probe + "`");
+            }
+        }
+        StringBuilder table = new StringBuilder(TABLE_HEAD);
+        rows.forEach(
+                (answers, probes) ->
+                        table.append(
+                                "| %s | %s |\n".formatted(String.join("<br>", probes), answers)));
+        return table.toString();
+    }
+}
