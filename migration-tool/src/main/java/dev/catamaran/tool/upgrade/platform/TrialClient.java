@@ -6,6 +6,7 @@ import dev.catamaran.tool.live.ServerAddress;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.upgrade.callers.LoggedCall;
 import dev.catamaran.tool.upgrade.callers.ReadSample;
+import dev.catamaran.tool.upgrade.impact.CallerImpact;
 import dev.catamaran.tool.upgrade.node.Replay;
 import dev.catamaran.tool.upgrade.node.TrialComparison;
 import dev.catamaran.tool.upgrade.node.TrialStart;
@@ -46,7 +47,9 @@ public class TrialClient {
 
     /** Chooses the reads to replay, without those whose change the operator has accepted. */
     void select(List<LoggedCall> calls) {
-        sample = Optional.of(ReadSample.of(calls));
+        List<LoggedCall> open =
+                calls.stream().filter(call -> !CallerImpact.isAccepted(call, accepted)).toList();
+        sample = Optional.of(ReadSample.of(open));
     }
 
     /** The reads to replay; empty if the operator has waived the replay. */
