@@ -109,8 +109,8 @@ public final class ReleaseDifferences {
                         .map(probe -> probe.split("[ ?]", -1)[2])
                         .map(
                                 path ->
-                                        ROWS.containsKey(ROUTE + "GET " + path + "?search=accurate")
-                                                ? path + " without search"
+                                        path.contains("/auth/")
+                                                ? path + " without the parameter search"
                                                 : path)
                         .distinct()
                         .toList();

@@ -1,4 +1,4 @@
-/** What is known of each Nacos release, and which upgrades follow from that. No I/O. */
+/** What is known of each Nacos release, and which upgrades follow from that. */
 @NullMarked
 package dev.catamaran.tool.release;
 

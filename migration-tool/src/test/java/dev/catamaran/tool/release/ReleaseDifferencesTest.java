@@ -23,7 +23,7 @@ class ReleaseDifferencesTest {
                 .contains("/v1/console/namespaces", "permission")
                 .doesNotContain("/v1/ns/raft");
         assertThat(ReleaseDifferences.preconditions("1.4.3", "2.5.1").toString())
-                .contains("read configs over HTTP");
+                .contains("read configs over HTTP", "/v1/auth/users without the parameter search");
         assertThat(ReleaseDifferences.preconditions("1.4.3", "2.5.2").toString())
                 .doesNotContain("read configs over HTTP");
         assertThat(ReleaseDifferences.preconditions("2.5.2", "2.5.2")).isEmpty();
