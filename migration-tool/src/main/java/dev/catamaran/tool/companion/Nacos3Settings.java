@@ -21,10 +21,8 @@ public final class Nacos3Settings {
 
     private static final String MANAGEMENT_PORT = "management.server.port";
 
-    /** Holds the management port of the main web server; see {@link #separateConsole}. */
-    private static final String MAIN_MANAGEMENT_PORT = "web.management-port.false";
-
-    private static final String IS_CONSOLE = "${spring.web.resources.add-mappings:true}";
+    /** Holds the management port for the main web server alone. */
+    public static final String MAIN_MANAGEMENT_PORT = "web.management-port.unbound";
 
     private static final List<String> APIS = List.of("admin", "console");
 
@@ -65,15 +63,14 @@ public final class Nacos3Settings {
         settings.put(CONTEXT_PATH, path);
         settings.put("nacos.console.remote.server.context-path", path);
         String management = settings.getOrDefault(MANAGEMENT_PORT, "");
-        if (management.equals("-1")) {
-            // after an earlier upgrade, the reading has the console's value
-            management = settings.getOrDefault(MAIN_MANAGEMENT_PORT, "");
-        }
-        if (!management.isEmpty()) {
-            // both web servers would bind this port, so the console gets no actuator
+        if (management.equals(settings.get(PORT))) {
+            settings.put(MANAGEMENT_PORT, "");
+        } else if (management.matches("\\d+")) {
+            // Both web servers would bind it. Spring sets local.management.port once the first has,
+            // and the console then gets -1, which turns its actuator off.
             settings.put(MAIN_MANAGEMENT_PORT, management);
-            settings.put("web.management-port.true", "-1");
-            settings.put(MANAGEMENT_PORT, "${web.management-port." + IS_CONSOLE + "}");
+            settings.put(
+                    MANAGEMENT_PORT, "${web.management-port.${local.management.port:unbound}:-1}");
         }
         for (String api : APIS) {
             // a reference, so that turning logins on later closes these too
@@ -105,7 +102,7 @@ public final class Nacos3Settings {
         settings.putAll(
                 Map.of(
                         "web.is-console",
-                        IS_CONSOLE,
+                        "${spring.web.resources.add-mappings:true}",
                         "web.port.false",
                         "${" + PORT + "}",
                         "web.port.true",

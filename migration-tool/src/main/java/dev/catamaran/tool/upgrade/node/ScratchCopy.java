@@ -187,6 +187,16 @@ final class ScratchCopy implements AutoCloseable {
         return settings.containsKey(Nacos3Settings.PORT);
     }
 
+    /** Nacos 3.x can start without opening this port, and metrics would then be lost unnoticed. */
+    void requireManagementPort() throws IOException {
+        String port = settings.getProperty(Nacos3Settings.MAIN_MANAGEMENT_PORT);
+        if (port != null && PortProbe.isFree(Integer.parseInt(port))) {
+            throw new IOException(
+                    "it did not open management.server.port. Remove that key, and read the metrics"
+                            + " at the main port");
+        }
+    }
+
     int heapMb() {
         return heapMb;
     }

@@ -104,6 +104,7 @@ public record TrialStart(
             StartupLog log = new StartupLog(copy.logs(), copy.secrets());
             try (ScriptedServer server = ScriptedServer.start(copy, javaHome, environment)) {
                 awaitReady(server, copy.address(), log);
+                copy.requireManagementPort();
                 exercise(copy.address(), login, node);
                 compared = comparison.requireIn(copy.address(), login, copy.hasOwnStore());
             } catch (IOException e) {

@@ -372,8 +372,8 @@ class ContainerSettingsTest {
             assertThat(one.nacos2().get("SPRING_APPLICATION_JSON").replace("\"", ""))
                     .contains(
                             "management.server.port:${web.management-port.",
-                            "port.false:18848",
-                            "port.true:-1");
+                            "port.unbound:18848",
+                            "${local.management.port:unbound}:-1}");
         }
     }
 
