@@ -34,7 +34,7 @@ import picocli.CommandLine.Spec;
             "",
             "Examples:",
             "  catamaran upgrade init --member 10.0.0.1:8848 --ssh ops \\",
-            "      --to nacos-server-2.5.1.tar.gz",
+            "      --to nacos-server-2.5.2.tar.gz",
             "  catamaran upgrade check upgrade.yaml",
             "  catamaran upgrade upgrade.yaml --until soak",
             "  catamaran upgrade upgrade.yaml",

@@ -69,13 +69,13 @@ import picocli.CommandLine.Spec;
             "",
             "Examples:",
             "  catamaran upgrade init --member 10.0.0.1:8848 --ssh ops \\",
-            "      --to nacos-server-2.5.1.tar.gz",
+            "      --to nacos-server-2.5.2.tar.gz",
             "  catamaran upgrade init --container nacos --image catamaran:0.3.0 \\",
-            "      --to-image nacos/nacos-server:v2.5.1",
+            "      --to-image nacos/nacos-server:v2.5.2",
             "  catamaran upgrade init --statefulset nacos --image catamaran:0.3.0 \\",
-            "      --to-image nacos/nacos-server:v2.5.1",
+            "      --to-image nacos/nacos-server:v2.5.2",
             "  catamaran upgrade init --compose compose.yaml --image catamaran:0.3.0 \\",
-            "      --to-image nacos/nacos-server:v2.5.1",
+            "      --to-image nacos/nacos-server:v2.5.2",
             "",
             "Exit codes: 0 written, 1 failed, 2 wrong usage, 3 refused."
         })
