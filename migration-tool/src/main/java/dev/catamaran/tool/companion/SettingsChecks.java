@@ -100,8 +100,8 @@ final class SettingsChecks {
                         new Finding(
                                 "changed-settings",
                                 file.name()
-                                        + " was changed after the server started, which read its"
-                                        + " token secret and identity only then",
+                                        + " was changed after the server started, which may still"
+                                        + " use its earlier token secret and identity",
                                 "If those two were not changed, give the file a time before the"
                                         + " start with touch -d. Otherwise put the old values back"
                                         + " first, or restart the server."));
