@@ -317,7 +317,7 @@ start_servers() {
     for n in $HOSTS; do start_nacos "$n"; done
     for n in $HOSTS; do
         wait_for 600 "Nacos on host $n" \
-            run curl --noproxy '*' -fsm 5 "http://$NET.1$n:8848/nacos/v1/console/health/readiness"
+            run curl -A Catamaran-Test --noproxy '*' -fsm 5 "http://$NET.1$n:8848/nacos/v1/console/health/readiness"
     done
     [ "$mode" = cluster ] || return 0
     # A new cluster is still starting for half a minute. Each server loads another's instances, with
@@ -368,11 +368,11 @@ CONFIG
 
 # call METHOD PATH CURL-OPTION...: at host 1, as the admin
 call() {
-    run curl --noproxy '*' -fsSm 20 -H "Authorization: Bearer $token" -X "$1" "http://$NET.11:8848/nacos/v1/$2" "${@:3}"
+    run curl -A Catamaran-Test --noproxy '*' -fsSm 20 -H "Authorization: Bearer $token" -X "$1" "http://$NET.11:8848/nacos/v1/$2" "${@:3}"
 }
 
 log_in() {
-    token=$(run curl --noproxy '*' -fsm 20 "http://$NET.11:8848/nacos/v1/auth/users/login" -d 'username=nacos&password=test-password' |
+    token=$(run curl -A Catamaran-Test --noproxy '*' -fsm 20 "http://$NET.11:8848/nacos/v1/auth/users/login" -d 'username=nacos&password=test-password' |
         sed -E 's/.*"accessToken":"([^"]+)".*/\1/') && [ -n "$token" ]
 }
 
@@ -400,7 +400,7 @@ await_2x_store() {
 }
 
 uses_2x_store() {
-    run curl --noproxy '*' -fsm 5 -H "Authorization: Bearer $token" "http://$NET.1$1:8848/nacos/v1/ns/upgrade/ops/metrics" |
+    run curl -A Catamaran-Test --noproxy '*' -fsm 5 -H "Authorization: Bearer $token" "http://$NET.1$1:8848/nacos/v1/ns/upgrade/ops/metrics" |
         grep -E '^upgraded *= true'
 }
 
@@ -438,7 +438,7 @@ age() {
 }
 
 knows_peers() {
-    [ "$(run curl --noproxy '*' -fsm 5 -H "Authorization: Bearer $token" "http://$NET.1$1:8848/nacos/v1/core/cluster/nodes" |
+    [ "$(run curl -A Catamaran-Test --noproxy '*' -fsm 5 -H "Authorization: Bearer $token" "http://$NET.1$1:8848/nacos/v1/core/cluster/nodes" |
         grep -oE '"version"|"state":"UP"' | wc -l)" = 6 ]
 }
 
