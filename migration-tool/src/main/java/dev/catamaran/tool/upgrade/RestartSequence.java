@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Takes a server out of its cluster and brings one in, so that applications notice neither. Every
@@ -37,6 +38,9 @@ final class RestartSequence {
 
     /** The same without a margin, which the call that then isolates the server adds. */
     private static final Duration REPLICATION_WHILE_DELAYED = Duration.ofMillis(1_100);
+
+    /** The longest pause between a server's attempts to reconnect to a peer over gRPC. */
+    private static final Duration RECONNECTION = Duration.ofSeconds(5);
 
     private static final Duration TRANSFER_LIMIT = Duration.ofSeconds(5);
 
@@ -316,12 +320,17 @@ final class RestartSequence {
     /** Has the peers count a started server as up while writes wait. */
     private void join(String node, List<String> peers)
             throws StepFailedException, InterruptedException {
+        AtomicLong reconnectedAtMs = new AtomicLong();
         fence.delayWrites(
-                () -> fence.restrict(node, Access.PEERS),
+                () -> {
+                    fence.restrict(node, Access.PEERS);
+                    reconnectedAtMs.set(observer.ticker().nowMs() + RECONNECTION.toMillis());
+                },
                 () -> {
                     List<String> problems = new ArrayList<>();
                     for (String peer : peers) {
-                        if (!observer.cluster().restarts().markUp(peer, node)) {
+                        if (!observer.cluster().restarts().markUp(peer, node)
+                                && observer.ticker().nowMs() < reconnectedAtMs.get()) {
                             problems.add(peer + " has not reached " + node);
                         }
                     }

@@ -182,7 +182,8 @@ public record ClusterApi(Transport transport, ServerKind kind) {
                                 || entry.findValue(GRPC_REPORTS) == null)) {
                     return true;
                 }
-                if (turnOffGrpcReports(entry) || down) {
+                // the HTTP reports of Nacos 3.1 lack their body, and always fail
+                if ((!kind.isV3() && turnOffGrpcReports(entry)) || down) {
                     report(entry);
                 }
             }

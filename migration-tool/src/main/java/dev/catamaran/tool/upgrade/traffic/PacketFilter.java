@@ -12,6 +12,8 @@ import dev.catamaran.tool.upgrade.file.Way;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -182,6 +184,16 @@ public final class PacketFilter implements TrafficControl {
         return network.get().shell().call("filter.sh", variables);
     }
 
+    /** Whether a local process may be in the driver's network namespace. */
+    private static boolean sharesNetwork(ProcessHandle process) {
+        try {
+            return Files.isSameFile(
+                    Path.of("/proc/self/net/dev"), Path.of("/proc/" + process.pid() + "/net/dev"));
+        } catch (IOException unknown) {
+            return true;
+        }
+    }
+
     /** The source address of the driver's calls. Connecting a UDP socket sends nothing. */
     private static String ownAddress(Member server) throws IOException {
         try (DatagramSocket socket = new DatagramSocket()) {
@@ -227,6 +239,7 @@ public final class PacketFilter implements TrafficControl {
         notes.addAll(
                 Balancers.describeLocal(
                         ProcessHandle.allProcesses()
+                                .filter(PacketFilter::sharesNetwork)
                                 .flatMap(process -> process.info().commandLine().stream())));
         if (file.way() != Way.SINGLE) {
             notes.add(
