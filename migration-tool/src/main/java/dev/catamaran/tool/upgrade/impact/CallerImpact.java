@@ -52,6 +52,11 @@ public final class CallerImpact {
                                 .toList(),
                         all.listeners(),
                         all.authEnabled());
+        if (targets.stream().allMatch(ReleaseDifferences.MEMBER::equals)) {
+            notes.add(
+                    "The target's release is unknown, so the callers were not checked against it."
+                        + " catamaran plan lists what changes between two releases.");
+        }
         for (String from : running) {
             for (String to : targets) {
                 RouteImpact routes = new RouteImpact(from, to, usage);

@@ -47,6 +47,15 @@ class CallerImpactTest {
     }
 
     @Test
+    void anUnknownTargetIsNoted() {
+        assertThat(assess("1.4.3", "member").notes())
+                .singleElement()
+                .asString()
+                .contains("release is unknown");
+        assertThat(assess("1.4.3", "member", "2.5.2").notes()).isEmpty();
+    }
+
+    @Test
     void aLostPermissionNamesTheNarrowestReplacement() {
         grant("shop", "apps", ":*:*", "r");
         grant("shop", "apps", "public:*:*", "rw");
