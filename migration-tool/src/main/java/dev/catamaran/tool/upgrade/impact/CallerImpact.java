@@ -55,7 +55,7 @@ public final class CallerImpact {
         if (targets.stream().allMatch(ReleaseDifferences.MEMBER::equals)) {
             notes.add(
                     "The target's release is unknown, so the callers were not checked against it."
-                        + " catamaran plan lists what changes between two releases.");
+                            + " catamaran plan lists what changes between two releases.");
         }
         for (String from : running) {
             for (String to : targets) {

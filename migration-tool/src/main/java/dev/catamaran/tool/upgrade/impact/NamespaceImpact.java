@@ -51,9 +51,19 @@ record NamespaceImpact(String from, String to, Usage usage) {
                                 CHANGED,
                                 "Nacos %s takes the namespace ID %s for the default namespace, and so hides the configs stored under that ID: %s"
                                         .formatted(to, id, Baseline.some(hidden)),
-                                "publish each with the same content in the default namespace;"
-                                        + " catamaran export --include configs saves their content"
+                                remedyForHidden(id, hidden)
                                         + CallerImpact.howToGoOn(List.of(), CHANGED)));
+    }
+
+    private String remedyForHidden(String id, List<ConfigKey> hidden) {
+        List<ConfigKey> taken =
+                hidden.stream().filter(config -> usage.md5("", config).isPresent()).toList();
+        return "save their content with catamaran export --include configs. Publish each that is in use with the same content in the default namespace. Delete the others under the ID %s, such as copies that Nacos 3.x has left"
+                        .formatted(id)
+                + (taken.isEmpty()
+                        ? ""
+                        : ". A publish would overwrite another config of the same name for %s: if both are in use, move one with its readers to a namespace of its own"
+                                .formatted(Baseline.some(taken)));
     }
 
     private Optional<Finding> loggedCalls(String id) {

@@ -156,6 +156,11 @@ record PermissionImpact(String from, String to, Usage usage) {
                                                 Baseline.some(lost)),
                                 "give that role "
                                         + grants(permission, lost, to)
+                                        + (lost.stream().anyMatch(this::reachesSeparateConfigs)
+                                                ? ". That also opens the default namespace's own"
+                                                      + " configs to the role, unless you narrow it"
+                                                      + " to :GROUP:config/DATA_ID"
+                                                : "")
                                         + CallerImpact.howToGoOn(List.of(), LOST)));
     }
 
@@ -183,10 +188,21 @@ record PermissionImpact(String from, String to, Usage usage) {
                         .map(PermissionImpact::right)
                         .distinct()
                         .toList();
-        if (gained.isEmpty()) {
+        if (gained.isEmpty() || namesOnePublicConfig(permission)) {
             return Optional.empty();
         }
+        List<String> replacements = new ArrayList<>();
         List<Call> kept = allowed(permission, before, from).toList();
+        if (!kept.isEmpty()) {
+            replacements.add(grants(permission, kept, from));
+        }
+        List<ConfigKey> separate = usage.configsIn(ConfigKey.PUBLIC).toList();
+        if (!separate.isEmpty()
+                && allowed(permission, CALLS, from).anyMatch(this::reachesSeparateConfigs)) {
+            replacements.add(
+                    "public:GROUP:config/DATA_ID for each config under the ID public that the role needs (%s)"
+                            .formatted(Baseline.some(separate)));
+        }
         return Optional.of(
                 new Finding(
                         "",
@@ -197,11 +213,27 @@ record PermissionImpact(String from, String to, Usage usage) {
                                         permission,
                                         Baseline.some(users),
                                         String.join(", ", gained)),
-                        (kept.isEmpty()
+                        (replacements.isEmpty()
                                         ? "delete that permission"
                                         : "replace that permission with "
-                                                + grants(permission, kept, from))
+                                                + String.join(" and ", replacements)
+                                                + ". Add the new ones first")
                                 + CallerImpact.howToGoOn(List.of(), WIDENED)));
+    }
+
+    /** Such a permission follows its config when Nacos 3.x merges the two namespaces. */
+    private boolean namesOnePublicConfig(Permission permission) {
+        return allowed(permission, CALLS, from).anyMatch(this::reachesSeparateConfigs)
+                && usage.configsIn(ConfigKey.PUBLIC)
+                        .map(
+                                config ->
+                                        "public:%s:config/%s"
+                                                .formatted(config.group(), config.dataId()))
+                        .anyMatch(permission.resource()::equals);
+    }
+
+    private boolean reachesSeparateConfigs(Call call) {
+        return !call.isNaming() && call.reaches(from).equals(ReleaseDifferences.SEPARATE);
     }
 
     private static Stream<Call> allowed(Permission permission, List<Call> calls, String release) {

@@ -80,7 +80,7 @@ function remember(shape, call,    slot) {
 }
 
 # match() is slow in GNU awk, so it is kept away from the long URLs.
-match($0, /(GET|HEAD|POST|PUT|PATCH|DELETE) \//) {
+match($0, /(GET|HEAD|OPTIONS|POST|PUT|PATCH|DELETE) \//) {
     before = " " substr($0, 1, RSTART - 1)
     split(substr($0, RSTART), request, " ")
     if (request[3] !~ /^HTTP\/[0-9]\.[0-9]/ || request[2] ~ /[^!-~]/) next
@@ -90,7 +90,9 @@ match($0, /(GET|HEAD|POST|PUT|PATCH|DELETE) \//) {
     understood++
     agent = userAgent(after before)
     if (agent != "") withAgent++
-    if (agent ~ /^(Catamaran|Nacos-Server|Mozilla)/ || index(request[2], "CATAMARAN_UPGRADE")) next
+    # Some monitors call themselves Mozilla, but the console never asks a health route.
+    if (agent ~ /^Mozilla/ && !index(request[2], "/console/health/")) next
+    if (agent ~ /^(Catamaran|Nacos-Server)/ || index(request[2], "CATAMARAN_UPGRADE")) next
 
     method = request[1]
     path = substr(request[2], 1, match(request[2] "?", /[?;&=%]/) - 1)

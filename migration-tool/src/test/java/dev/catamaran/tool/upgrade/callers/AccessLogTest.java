@@ -116,6 +116,18 @@ class AccessLogTest {
     }
 
     @Test
+    void keepsTheHealthChecksOfHaproxyAndOfMonitors() throws Exception {
+        String path = " /nacos/v1/console/health/readiness";
+        AccessLog log =
+                read(
+                        false,
+                        line("OPTIONS" + path, 200, " - -").replace("HTTP/1.1", "HTTP/1.0"),
+                        line("GET" + path, 200, " Mozilla/5.0 (compatible) -"));
+
+        assertThat(log.calls()).map(LoggedCall::method).containsExactlyInAnyOrder("OPTIONS", "GET");
+    }
+
+    @Test
     void aFloodOfDistinctCallsHidesNoRareOne() throws Exception {
         StringBuilder text = new StringBuilder(line(READ + "rare&tenant=z", 200, " curl/8.1 -"));
         for (int i = 0; i < 1000; i++) {

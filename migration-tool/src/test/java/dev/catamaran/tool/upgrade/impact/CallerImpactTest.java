@@ -108,6 +108,22 @@ class CallerImpactTest {
     }
 
     @Test
+    void aNarrowedPermissionKeepsTheConfigsUnderTheIdPublic() {
+        config("public", "a");
+        ContentKey wide = grant("shop", "apps", "public:*:config/*", "rw");
+        assertThat(findings("2.2.3", "3.0.3"))
+                .singleElement()
+                .asString()
+                .contains("public:GROUP:config/DATA_ID", "public/G/rules")
+                .doesNotContain("delete that");
+        assertThat(findings("2.2.3", "2.5.2")).anyMatch(text -> text.contains("also opens"));
+
+        content.remove(wide);
+        grant("shop", "apps", "public:G:config/rules", "rw");
+        assertThat(findings("2.2.3", "3.0.3")).isEmpty();
+    }
+
+    @Test
     void configsUnderTheIdPublicNeedAnEqualCopy() {
         config("public", "a");
         assertThat(findings("2.2.3", "2.5.1"))
@@ -116,7 +132,10 @@ class CallerImpactTest {
                 .contains("namespace-changed", "public/G/rules");
         assertThat(findings("2.2.3", "3.0.3")).isEmpty();
         config("", "b");
-        assertThat(findings("2.2.3", "2.5.1")).hasSize(1);
+        assertThat(findings("2.2.3", "2.5.1"))
+                .singleElement()
+                .asString()
+                .contains("would overwrite");
         config("", "a");
         assertThat(findings("2.2.3", "2.5.1")).isEmpty();
     }

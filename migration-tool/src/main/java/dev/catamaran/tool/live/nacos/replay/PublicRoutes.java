@@ -19,7 +19,7 @@ public final class PublicRoutes {
         return "Nacos 3.x does not serve /v1/console/ or /v2/console/ at its main port. A load"
                 + " balancer that checks /v1/console/health/ must use a TCP check or "
                 + METRICS
-                + " instead, which both releases answer.";
+                + " instead, which needs no login from 1.4 on.";
     }
 
     /** Names a call's route as the release table does, such as {@code GET /path?show=all}. */
@@ -60,7 +60,7 @@ public final class PublicRoutes {
     /** What a caller of a removed route should use. */
     public static String replacement(String route) {
         if (isHealthCheck(route)) {
-            return "a TCP check or " + METRICS + ", which both releases answer";
+            return "a TCP check or " + METRICS + ", which needs no login from 1.4 on";
         } else if (route.contains("/console/namespace")) {
             return "/v3/admin/core/namespace (to list them, /v3/admin/core/namespace/list) after"
                     + " the upgrade";
