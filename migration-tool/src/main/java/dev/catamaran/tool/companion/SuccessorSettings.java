@@ -170,7 +170,7 @@ public final class SuccessorSettings {
     private static byte[] edited(
             Path home, NacosProperties old, CompanionSettings derived, Map<String, String> wanted)
             throws IOException {
-        return new InPlaceSettings(old, InheritedEnvironment.startScripts(home))
+        return new InPlaceSettingsEditor(old, InheritedEnvironment.startScripts(home))
                 .edit(
                         Files.readAllBytes(home.resolve("conf/application.properties")),
                         wanted,

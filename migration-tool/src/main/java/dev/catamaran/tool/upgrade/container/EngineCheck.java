@@ -357,7 +357,7 @@ public abstract class EngineCheck {
             settings.put(node.toString(), read);
             shells.put(node.toString(), shell);
             findings.addAll(
-                    EarlierAttempt.find(
+                    StaleDataCheck.find(
                             node.toString(),
                             read.process().version(),
                             shell,

@@ -5,8 +5,8 @@ import static dev.catamaran.tool.upgrade.container.ContainerShell.HOME;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.upgrade.container.ContainerSettings;
 import dev.catamaran.tool.upgrade.container.ContainerShell;
-import dev.catamaran.tool.upgrade.container.EarlierAttempt;
 import dev.catamaran.tool.upgrade.container.ReleaseImages;
+import dev.catamaran.tool.upgrade.container.StaleDataCheck;
 import dev.catamaran.tool.upgrade.file.Kubernetes;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
 import dev.catamaran.tool.upgrade.file.Way;
@@ -243,16 +243,16 @@ final class KubernetesCheck {
             String exec =
                     "kubectl -n %s exec %s -c %s --"
                             .formatted(target.namespace(), pod.name(), target.container());
-            findings.addAll(EarlierAttempt.find(address, read.process().version(), shell, exec));
-            if (!accepted.contains(EarlierAttempt.CHECK)
+            findings.addAll(StaleDataCheck.find(address, read.process().version(), shell, exec));
+            if (!accepted.contains(StaleDataCheck.CHECK)
                     && data.hasRestartedEmpty(Kubernetes.pod(address))) {
                 add(
                         address,
-                        EarlierAttempt.CHECK,
+                        StaleDataCheck.CHECK,
                         "the driver's claim has the data from an interrupted stop of this server,"
                                 + " which would replace what the server holds now",
                         "to keep what it holds now, run: %s touch %s. To restore the saved data instead, give --accept %s"
-                                .formatted(exec, PodData.BACKED_UP, EarlierAttempt.CHECK));
+                                .formatted(exec, PodData.BACKED_UP, StaleDataCheck.CHECK));
             }
         } catch (IOException e) {
             findings.add(ContainerSettings.unreadable(address, e));

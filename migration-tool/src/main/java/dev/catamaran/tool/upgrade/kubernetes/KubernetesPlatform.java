@@ -371,10 +371,10 @@ public final class KubernetesPlatform implements ServerControl {
                                     files.computeIfPresent(
                                             FinalFiles.VALUES,
                                             (name, values) -> "# " + warning + "\n" + values));
-            if (NacosOperator.made(with.workload())) {
+            if (OperatorWorkload.made(with.workload())) {
                 files.put(
-                        NacosOperator.PATCH,
-                        NacosOperator.resourcePatch(
+                        OperatorWorkload.PATCH,
+                        OperatorWorkload.resourcePatch(
                                 with.workload(),
                                 template.get(),
                                 with.settings().nacos2().keySet()));
@@ -459,8 +459,8 @@ public final class KubernetesPlatform implements ServerControl {
                                 + " from its template. Delete them one at a time before you change"
                                 + " that."
                         : "";
-        if (upgraded && NacosOperator.made(with.workload())) {
-            return NacosOperator.advice(target) + onDelete;
+        if (upgraded && OperatorWorkload.made(with.workload())) {
+            return OperatorWorkload.advice(target) + onDelete;
         }
         if (upgraded) {
             return "Use %s/%s/%s from now on: the old %s would start the old release again. To keep your own manifest, make the changes of manifest.patch in it."

@@ -227,7 +227,7 @@ final class PodControl {
                 return pod;
             }
             set.use(template, secret);
-            NacosOperator.protectRaftData(api, pod, templates().workload());
+            OperatorWorkload.protectRaftData(api, pod, templates().workload());
             // only a Nacos 2.x server may still be running, and it needs time to leave
             api.delete(pod, pod.isNacos2() ? 10 : 1);
         }

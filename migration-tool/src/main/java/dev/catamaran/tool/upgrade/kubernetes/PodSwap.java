@@ -121,7 +121,7 @@ record PodSwap(
             if (template.made(pod)) {
                 return;
             }
-            NacosOperator.protectRaftData(set.api(), pod, templates().workload());
+            OperatorWorkload.protectRaftData(set.api(), pod, templates().workload());
             set.use(template.pod(), template.secret());
             if (templates().target().isDeployment()) {
                 // until then, its ReplicaSet would make another pod of the old template

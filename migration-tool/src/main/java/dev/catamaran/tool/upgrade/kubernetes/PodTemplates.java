@@ -375,7 +375,7 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
     private ObjectNode base() {
         ObjectNode template = (ObjectNode) workload.template().deepCopy();
         ObjectNode nacos = nacos(template);
-        NacosOperator.removeWrapperAndHook(nacos);
+        OperatorWorkload.removeWrapperAndHook(nacos);
         Json.remove(nacos, "volumeMounts", workload::isPeerFinder);
         Json.remove(
                 template.withObject("/spec"),

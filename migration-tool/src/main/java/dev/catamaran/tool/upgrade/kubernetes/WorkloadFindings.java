@@ -155,7 +155,7 @@ final class WorkloadFindings {
         unsupported(nacos.isMissingNode(), "has no container " + workload.container());
         unsupported(workload.name().length() > MAX_NAME, "has too long a name");
         unsupported(set.at("/spec/ordinals/start").asInt(0) != 0, "sets ordinals");
-        unsupported(nacos.has("command") && !NacosOperator.hasWrapper(nacos), "sets command");
+        unsupported(nacos.has("command") && !OperatorWorkload.hasWrapper(nacos), "sets command");
         unsupported(nacos.has("args"), "sets args");
         // the trial has a network of its own, but members would be called by their pods' names
         unsupported(

@@ -39,14 +39,14 @@ class ContainerScriptsTest {
 
     @Test
     void theRemedyForAnEarlierAttemptClearsItsFinding() throws Exception {
-        assertThat(EarlierAttempt.find("n:1", "2.5.2", shell, "EXEC")).isEmpty();
+        assertThat(StaleDataCheck.find("n:1", "2.5.2", shell, "EXEC")).isEmpty();
         shell.text(
                 "mkdir %1$s; cd %1$s; mkdir before-2.5.2 before-3.1.1 before-3.0.3.partial undone-1"
                         .formatted(EngineCleanup.OLD_DATA));
-        Finding found = EarlierAttempt.find("n:1", "2.5.2", shell, "EXEC").get(0);
+        Finding found = StaleDataCheck.find("n:1", "2.5.2", shell, "EXEC").get(0);
         assertThat(found.evidence()).contains("has before-3.0.3.partial before-3.1.1 from");
         shell.text(found.remedy().replaceFirst(".*EXEC", ""));
-        assertThat(EarlierAttempt.find("n:1", "2.5.2", shell, "EXEC")).isEmpty();
+        assertThat(StaleDataCheck.find("n:1", "2.5.2", shell, "EXEC")).isEmpty();
         assertThat(shell.text("find data")).contains("releases/before-2.5.2", "before-3.1.1");
         assertThat(shell.text(EngineCleanup.OLD_DATA_SIZE)).matches("\\d+\n");
     }

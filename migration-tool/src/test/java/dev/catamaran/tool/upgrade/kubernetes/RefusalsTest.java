@@ -163,7 +163,7 @@ class RefusalsTest {
         PodTemplates.WithSecret next = templates.release(Fixtures.SETTINGS, "nacos:3.1.1", "3.1.1");
         assertThat(next.template().toString()).doesNotContain("ping", "rm -rf");
         JsonNode spec =
-                yaml(NacosOperator.resourcePatch(templates.workload(), next, Set.of()))
+                yaml(OperatorWorkload.resourcePatch(templates.workload(), next, Set.of()))
                         .path("spec");
         assertThat(Json.text(spec, "/image")).isEqualTo("nacos:3.1.1");
         assertThat(spec.findValuesAsString("key")).hasSameElementsAs(next.secret().keySet());

@@ -8,7 +8,7 @@ import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class InPlaceSettingsTest {
+class InPlaceSettingsEditorTest {
     @ParameterizedTest
     @CsvSource({
         "db.password=${PW}, PW, db.password.0, ${PW}, false",
@@ -29,7 +29,7 @@ class InPlaceSettingsTest {
                     new NacosProperties(
                             NacosProperties.parse(file), Map.of(), Map.of(variable, "hunter2"));
             file =
-                    new InPlaceSettings(old, "export OF_SCRIPT=hunter2")
+                    new InPlaceSettingsEditor(old, "export OF_SCRIPT=hunter2")
                             .edit(file, Map.of(key, "hunter2"), any -> "why");
             assertThat(NacosProperties.parse(file)).isEqualTo(Map.of(key, written));
             assertThat(new String(file, UTF_8).lines())

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * @param old the settings of the earlier server
  * @param scripts the text of its start scripts, which are replaced, with any variable that they set
  */
-record InPlaceSettings(NacosProperties old, String scripts) {
+record InPlaceSettingsEditor(NacosProperties old, String scripts) {
 
     /** The host script that installs the file looks for these words. */
     private static final String SECRET_ADDED =

@@ -11,12 +11,12 @@ import java.util.regex.Pattern;
  * Finds the data that an earlier upgrade has set aside, after a return to the old release by hand.
  * The next upgrade would take that copy for its own, and start on stale data.
  */
-public final class EarlierAttempt {
+public final class StaleDataCheck {
     public static final String CHECK = "earlier-attempt";
     private static final Pattern FOLDER =
             Pattern.compile("before-(\\d[\\w.-]*?)(\\.partial|\\.returning)?");
 
-    private EarlierAttempt() {}
+    private StaleDataCheck() {}
 
     /**
      * Looks into the container of a running server.

@@ -14,7 +14,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Adapts the upgrade to a StatefulSet that the Kubernetes operator of nacos-k8s has created. */
-final class NacosOperator {
+final class OperatorWorkload {
     /** Not named .yaml, so that kubectl can apply the folder. */
     static final String PATCH = "nacos-resource.patch";
 
@@ -26,7 +26,7 @@ final class NacosOperator {
 
     private static final String RAFT = Workload.DATA + "/protocol/raft";
 
-    private NacosOperator() {}
+    private OperatorWorkload() {}
 
     /** The labels stay when the owner reference is removed. */
     static boolean made(Workload workload) {
