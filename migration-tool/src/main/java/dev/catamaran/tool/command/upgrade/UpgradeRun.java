@@ -82,7 +82,7 @@ final class UpgradeRun {
             names = "--restore-edits",
             description =
                     "Put back the weights, offline flags and service settings that the last run"
-                        + " named as lost.")
+                            + " named as lost.")
     private boolean restoreEdits;
 
     @Option(

@@ -17,7 +17,7 @@ public interface SettingsControl {
         SET_BY_OPERATOR("the server has a value of yours"),
         NOT_WRITABLE(
                 "conf/application.properties is no plain file that the server's user owns and can"
-                    + " write"),
+                        + " write"),
         UNSUPPORTED("that needs the platform hosts, with flock");
 
         final String reason;

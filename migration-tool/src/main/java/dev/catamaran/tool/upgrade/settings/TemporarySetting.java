@@ -25,7 +25,7 @@ public enum TemporarySetting {
             60_000,
             Duration.ZERO,
             "Nacos may delete the weights and offline flags of clients that reconnect by"
-                + " themselves");
+                    + " themselves");
 
     public final String key;
     public final int value;

@@ -35,7 +35,7 @@ public final class DelayWrites {
                 log.gaps().isEmpty()
                         ? ""
                         : "# The access logs do not show all callers. Write false if one waits less"
-                              + " than 15 s.\n";
+                                + " than 15 s.\n";
         return impatient.isEmpty()
                 ? unseen
                         + "delay-writes: true   # HTTP naming writes wait some seconds at each"

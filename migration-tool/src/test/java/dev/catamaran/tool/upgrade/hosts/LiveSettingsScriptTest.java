@@ -63,7 +63,7 @@ class LiveSettingsScriptTest {
     private String run(String action) throws Exception {
         String script =
                 "PATH=${BASH%/*}:$PATH TMPDIR=$PWD user=$(id -un) home=$PWD dir=$PWD/d"
-                    + " nacos2=$PWD/n layout=in-place; . ./node.sh "
+                        + " nacos2=$PWD/n layout=in-place; . ./node.sh "
                         + action;
         CommandProcess.Output output =
                 CommandProcess.capture(

@@ -185,7 +185,7 @@ class NodeScriptTest {
     void theJavaOnThePathIsFoundWithoutJavaHome() throws Exception {
         prepare(
                 "mkdir -p jdk/bin; echo 'echo openjdk version \\\"17.0.1\\\"' >jdk/bin/java; chmod"
-                    + " +x jdk/bin/java");
+                        + " +x jdk/bin/java");
         // without grep it sees no process of this machine
         String found =
                 bash("unset JAVA_HOME; PATH=$PWD/jdk/bin:$PATH; grep() { false; }; "
