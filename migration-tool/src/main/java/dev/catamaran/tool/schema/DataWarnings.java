@@ -37,6 +37,12 @@ final class DataWarnings {
             if (hasKeys(schema, "config_info_gray") && hasKeys(schema, "config_info_beta")) {
                 found.stoppedBetas();
             }
+            Optional<Change> tagFix = TagMigrationFix.changeFor(schema);
+            if (tagFix.isPresent()
+                    && !database.isPostgres()
+                    && hasKeys(schema, "config_info_tag")) {
+                found.taggedConfigs(tagFix.get());
+            }
             if (schema.hasDuplicateRoles()) {
                 found.warn(
                         "duplicate-roles",
@@ -87,6 +93,19 @@ final class DataWarnings {
                                         "Nacos 2.5 serves them and older servers do not. If an"
                                                 + " older server stopped them, stop them again"
                                                 + " through 2.5."));
+    }
+
+    private void taggedConfigs(Change fix) throws SQLException {
+        keys("config_info_tag c")
+                .ifPresent(
+                        keys ->
+                                warn(
+                                        "tags-block-start",
+                                        "Nacos 2.5 can hang at its start on these tagged configs: "
+                                                + keys,
+                                        "schema apply prevents that if its user may alter tables."
+                                                + " Otherwise run: "
+                                                + fix.ddl()));
     }
 
     private Optional<String> keys(String from) throws SQLException {

@@ -10,6 +10,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.api.MigrationVersion;
@@ -157,19 +158,41 @@ public final class SchemaMigration implements AutoCloseable {
 
     /** Adds a table or column unless it is there, reads it back, and returns the change. */
     public Optional<Change> add(SchemaAddition addition) throws SchemaException {
-        try (Statement statement = connection.createStatement()) {
-            Optional<Change> change = addition.changeFor(SchemaReader.read(connection));
-            if (change.isPresent()) {
-                SqlErrors.retryingLockWaits(() -> statement.execute(addition.ddl()));
-                if (addition.changeFor(SchemaReader.read(connection)).isPresent()) {
-                    throw new SQLException(change.get().name() + " had no effect");
-                }
-            }
-            return change;
+        try {
+            return applyIfNeeded(addition::changeFor);
         } catch (SQLException e) {
             throw SqlErrors.isLockTimeout(e)
                     ? SqlErrors.lockTimeout(database, addition.table())
                     : database.failure(e);
+        }
+    }
+
+    /**
+     * Applies {@link TagMigrationFix} if the user may. Otherwise the report warns of tagged
+     * configs.
+     */
+    public Optional<Change> fixTagMigration() throws SchemaException {
+        try {
+            return applyIfNeeded(TagMigrationFix::changeFor);
+        } catch (SQLException e) {
+            if (SqlErrors.isDenied(e) || SqlErrors.isReadOnly(e)) {
+                return Optional.empty();
+            }
+            throw database.failure(e);
+        }
+    }
+
+    private Optional<Change> applyIfNeeded(Function<Schema, Optional<Change>> needed)
+            throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            Optional<Change> change = needed.apply(SchemaReader.read(connection));
+            if (change.isPresent()) {
+                SqlErrors.retryingLockWaits(() -> statement.execute(change.get().ddl()));
+                if (needed.apply(SchemaReader.read(connection)).isPresent()) {
+                    throw new SQLException(change.get().name() + " had no effect");
+                }
+            }
+            return change;
         }
     }
 

@@ -355,6 +355,29 @@ abstract class SchemaMigrationContract {
     }
 
     @Test
+    void theTagMigrationOf25MayWriteNoDataKey() throws Exception {
+        TestDatabase database = database("1.4.6", "");
+        apply(database.nacos(), SILENT);
+        database.execute(
+                OLD_AND_NEW_WRITES
+                        + "INSERT INTO config_info_tag (data_id, group_id, tag_id, content) VALUES"
+                        + " ('a', 'G', 't', 'x')");
+        String asNacosWrites = "UPDATE config_info_gray SET encrypted_data_key = NULL";
+        assertThatThrownBy(() -> database.execute(asNacosWrites))
+                .hasMessageContaining("cannot be null");
+        assertThat(warnings(database, "serverTimezone=UTC")).contains("tags-block-start");
+
+        try (SchemaMigration migration =
+                SchemaMigration.open(database.nacos(), TestDatabase.LOCK_WAIT)) {
+            assertThat(migration.fixTagMigration()).isPresent();
+            assertThat(migration.fixTagMigration()).isEmpty();
+        }
+
+        database.execute(asNacosWrites);
+        assertThat(warnings(database, "serverTimezone=UTC")).doesNotContain("tags-block-start");
+    }
+
+    @Test
     void aRestoredDumpHasEqualRows(@TempDir Path folder) throws Exception {
         TestDatabase database =
                 database(

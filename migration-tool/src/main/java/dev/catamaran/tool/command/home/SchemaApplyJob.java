@@ -108,6 +108,7 @@ record SchemaApplyJob(
                     begun = true;
                     migration.add(addition).ifPresent(changes::add);
                 }
+                migration.fixTagMigration().ifPresent(changes::add);
             }
             int synced = syncCopies ? DefaultNamespaceSync.sync(database) : 0;
             return replies.done(
