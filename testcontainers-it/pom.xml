@@ -129,8 +129,6 @@
               </includes>
               <excludedGroups>alone,${it.excluded}</excludedGroups>
               <forkCount>${it.forks}</forkCount>
-              <!-- upgrade.ShortDriverIT outlasts all the others together, so it starts first -->
-              <runOrder>reversealphabetical</runOrder>
               <reportsDirectory>${project.build.directory}/compatibility/junit</reportsDirectory>
               <systemPropertyVariables>
                 <catamaran.root>${maven.multiModuleProjectDirectory}</catamaran.root>

@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
@@ -33,6 +34,7 @@ import tools.jackson.databind.json.JsonMapper;
  * {@code catamaran upgrade} from start to end, with applications on both clients, on servers from
  * Maven Central: a Nacos 2.0.4 that runs the code of 1.4, and 2.5.0.
  */
+@Tag("full")
 @InSuite(Suite.WHOLE_UPGRADE)
 class ShortDriverIT {
 
