@@ -33,6 +33,12 @@ record PermissionImpact(String from, String to, Usage usage) {
     private static final List<Call> CALLS =
             Call.all().stream().filter(call -> !call.namespace().equals("null")).toList();
 
+    /** Nacos checks a listen request against the namespace, since it names no single config. */
+    private static final String LISTENERS =
+            ". Applications that listen to configs get no updates with a permission for single"
+                + " configs: move them and their configs to a namespace of their own, or let them"
+                + " read the whole default namespace";
+
     /** A stored permission. Its resource is {@code namespace:group:type/name}, with wildcards. */
     private record Permission(String role, String resource, String action) {
         /** The resource without its namespace, narrowed to the call's type if it covers both. */
@@ -160,6 +166,7 @@ record PermissionImpact(String from, String to, Usage usage) {
                                                 ? ". That also opens the default namespace's own"
                                                       + " configs to the role, unless you narrow it"
                                                       + " to :GROUP:config/DATA_ID"
+                                                        + LISTENERS
                                                 : "")
                                         + CallerImpact.howToGoOn(List.of(), LOST)));
     }
@@ -197,8 +204,10 @@ record PermissionImpact(String from, String to, Usage usage) {
             replacements.add(grants(permission, kept, from));
         }
         List<ConfigKey> separate = usage.configsIn(ConfigKey.PUBLIC).toList();
-        if (!separate.isEmpty()
-                && allowed(permission, CALLS, from).anyMatch(this::reachesSeparateConfigs)) {
+        boolean keepsConfigs =
+                !separate.isEmpty()
+                        && allowed(permission, CALLS, from).anyMatch(this::reachesSeparateConfigs);
+        if (keepsConfigs) {
             replacements.add(
                     "public:GROUP:config/DATA_ID for each config under the ID public that the role needs (%s)"
                             .formatted(Baseline.some(separate)));
@@ -218,6 +227,7 @@ record PermissionImpact(String from, String to, Usage usage) {
                                         : "replace that permission with "
                                                 + String.join(" and ", replacements)
                                                 + ". Add the new ones first")
+                                + (keepsConfigs ? LISTENERS : "")
                                 + CallerImpact.howToGoOn(List.of(), WIDENED)));
     }
 

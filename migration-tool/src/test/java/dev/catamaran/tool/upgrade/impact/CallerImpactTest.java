@@ -114,7 +114,7 @@ class CallerImpactTest {
         assertThat(findings("2.2.3", "3.0.3"))
                 .singleElement()
                 .asString()
-                .contains("public:GROUP:config/DATA_ID", "public/G/rules")
+                .contains("public:GROUP:config/DATA_ID", "public/G/rules", "get no updates")
                 .doesNotContain("delete that");
         assertThat(findings("2.2.3", "2.5.2")).anyMatch(text -> text.contains("also opens"));
 
