@@ -28,6 +28,11 @@ public interface PlatformInspector {
         return "";
     }
 
+    /** Whether an interrupted start may have launched a server; true if that is unknown. */
+    default boolean mayBeStarting(String address) throws InterruptedException {
+        return true;
+    }
+
     /** Whether no server runs or starts at an address; false if that is unknown. */
     default boolean isStopped(String address) throws InterruptedException {
         return false;

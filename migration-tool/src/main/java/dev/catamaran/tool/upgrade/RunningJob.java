@@ -296,6 +296,7 @@ final class RunningJob implements TemporarySettings.Journal {
         }
         if (mark(key).equals(Optional.of(BEGUN))
                 && mayRun
+                && platform.inspector().mayBeStarting(address)
                 && observer.poll("an earlier start of " + address, startLimit(), answers)
                         .isEmpty()) {
             return;

@@ -332,6 +332,18 @@ public final class HostsPlatform implements ServerControl {
     }
 
     @Override
+    public boolean mayBeStarting(String address) throws InterruptedException {
+        if (!file.addresses().contains(address)) {
+            return true;
+        }
+        try {
+            return !Facts.parse(at(address).ask("count-servers").out()).text("servers").equals("0");
+        } catch (IOException unknown) {
+            return true;
+        }
+    }
+
+    @Override
     public boolean refusesWhileStopped() {
         return true;
     }

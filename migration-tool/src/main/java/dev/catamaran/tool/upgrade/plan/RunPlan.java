@@ -25,8 +25,9 @@ public record RunPlan(UpgradeFile file, List<Step> steps, boolean restarted) {
         List<String> lines =
                 new ArrayList<>(
                         List.of(
-                                from.equals("Nacos " + target)
-                                        ? "Plan: finish the upgrade to " + from
+                                from.equals("Nacos " + target) || from.equals(Software.NONE.title())
+                                        ? "Plan: finish the upgrade to Nacos "
+                                                + (target.isEmpty() ? "2.x" : target)
                                         : "Plan: from %s to Nacos %s, the %s way"
                                                 .formatted(
                                                         from,

@@ -32,6 +32,15 @@ pids_of() {
     esac
 }
 
+# Counts the node's server processes, of any release.
+count_servers() {
+    local server pids=''
+    for server in nacos1 nacos2 catamaran $(as_user find "$dir" -maxdepth 1 -name 'nacos-[0-9]*' -printf '%f ' 2>/dev/null); do
+        pids+=" $(pids_of "$server")"
+    done
+    echo "servers=$(wc -w <<<"$pids")"
+}
+
 is_running() { grep -qsE '^State:\s+[^ZX]' "/proc/$1/status"; }
 
 # Ends the processes of a list, by force after a minute.

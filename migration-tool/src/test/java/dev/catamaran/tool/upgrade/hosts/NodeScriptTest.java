@@ -182,6 +182,16 @@ class NodeScriptTest {
     }
 
     @Test
+    void countsTheServersOfTheNode() throws Exception {
+        assertThat(bash(action("count-servers")).out()).contains("servers=0");
+
+        String server = "(exec -a java bash -c 'kill -STOP $$; :' \"-Dnacos.home=$home\") &\n";
+        String running = "until grep -q stopped /proc/$!/status; do :; done\n";
+        assertThat(bash(server + running + action("count-servers") + "; kill -9 $!").out())
+                .contains("servers=1");
+    }
+
+    @Test
     void theJavaOnThePathIsFoundWithoutJavaHome() throws Exception {
         prepare(
                 "mkdir -p jdk/bin; echo 'echo openjdk version \\\"17.0.1\\\"' >jdk/bin/java; chmod"
