@@ -119,7 +119,7 @@ add_namespace() {
 start_mysql() {
     mkdir "$dir/mysql"
     ln -s "$mysql" "$dir/mysql/home"
-    local server=("$mysql/bin/mysqld" --no-defaults --user=root --datadir="$dir/mysql/data"
+    local server=("$mysql/bin/mysqld" --no-defaults --user=root --datadir="$dir/mysql/data" --tmpdir="$dir/mysql"
         --log-error="$dir/logs/mysql.log" --performance-schema=OFF --skip-log-bin)
     # a relocated MySQL does not find the texts of its errors by itself
     server+=(--lc-messages-dir="$(dirname "$(find "$mysql/share" -type d -name english -print -quit)")")

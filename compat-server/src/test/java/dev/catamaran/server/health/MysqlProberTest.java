@@ -145,8 +145,10 @@ class MysqlProberTest {
     }
 
     private Process begin(String... command) throws IOException {
-        return new ProcessBuilder(command)
-                .redirectErrorStream(true)
+        ProcessBuilder builder = new ProcessBuilder(command);
+        // a starting server deletes all temporary tables in this folder, also another server's
+        builder.environment().put("TMPDIR", data.toString());
+        return builder.redirectErrorStream(true)
                 .redirectOutput(data.resolve("log").toFile())
                 .start();
     }

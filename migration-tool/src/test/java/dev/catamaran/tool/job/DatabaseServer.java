@@ -93,11 +93,14 @@ public final class DatabaseServer implements AutoCloseable {
             return missing("mariadb-server");
         }
         Path data = owned(folder.resolve("data"), "mysql");
+        // a starting MariaDB deletes all temporary tables in its tmpdir, also another server's
+        String temporary = "--tmpdir=" + owned(folder.resolve("tmp"), "mysql");
         run(
                 folder,
                 "mysql",
                 "/usr/bin/mariadb-install-db",
                 "--no-defaults",
+                temporary,
                 "--datadir=" + data,
                 "--skip-test-db",
                 "--auth-root-authentication-method=normal");
@@ -111,6 +114,7 @@ public final class DatabaseServer implements AutoCloseable {
                                 "mysql",
                                 daemon + "",
                                 "--no-defaults",
+                                temporary,
                                 "--datadir=" + data,
                                 "--port=" + port,
                                 "--bind-address=127.0.0.1",
@@ -137,6 +141,7 @@ public final class DatabaseServer implements AutoCloseable {
                         "--no-defaults",
                         "--user=" + System.getProperty("user.name"),
                         "--datadir=" + Files.createDirectories(folder).resolve("data"),
+                        "--tmpdir=" + folder,
                         "--innodb-redo-log-capacity=8M",
                         "--innodb-flush-method=nosync",
                         "--innodb-doublewrite=OFF",

@@ -59,9 +59,11 @@ public final class MariaDb implements AutoCloseable {
         // MariaDB runs as root only when it is told to
         String user = "--user=" + System.getProperty("user.name");
         String smallLog = "--innodb-log-file-size=8M";
-        Commands.run(installer, "--no-defaults", data, user, smallLog, "--skip-test-db");
+        // a starting MariaDB deletes all temporary tables in its tmpdir, also another server's
+        String temporary = "--tmpdir=" + folder;
+        Commands.run(installer, "--no-defaults", data, temporary, user, smallLog, "--skip-test-db");
 
-        return serve(workspace, List.of(daemon, "--no-defaults", data, user, smallLog));
+        return serve(workspace, List.of(daemon, "--no-defaults", data, temporary, user, smallLog));
     }
 
     /** Whether the variable {@value #MYSQL_HOME} names the home of a MySQL 8. */
@@ -88,6 +90,7 @@ public final class MariaDb implements AutoCloseable {
                         mysqld().toString(),
                         "--no-defaults",
                         "--datadir=" + workspace.folder().resolve("data"),
+                        "--tmpdir=" + workspace.folder(),
                         "--user=" + System.getProperty("user.name"),
                         "--innodb-redo-log-capacity=8M",
                         "--innodb-flush-method=nosync",

@@ -57,6 +57,8 @@ record PrivateDatabase(String url, String password) {
                 List.of(
                         "--no-defaults",
                         "--datadir=" + folder.resolve("data"),
+                        // at its start it deletes all temporary tables there, also another server's
+                        "--tmpdir=" + folder,
                         "--user=" + System.getProperty("user.name"),
                         "--innodb-log-file-size=8M");
         Process installer =
