@@ -18,7 +18,7 @@ public final class UpgradePolicy {
     /** The releases that {@link #canFollowMember} accepts, for messages. */
     public static final String STAGED_TARGETS = "2.3 to 2.5";
 
-    public static final MemberVersion PREFERRED_2X = version("2.5.1");
+    public static final MemberVersion PREFERRED_2X = version("2.5.2");
 
     /** The first release of 3.x that the driver has run to; see docs/compatibility.md. */
     public static final MemberVersion TESTED_3X = version("3.0.3");

@@ -60,7 +60,7 @@ public record DataCopy(OptionalInt standalonePort, StandaloneData.Served served)
                                         new Refusal(
                                                 release
                                                         + " is no Nacos version. Name one such as"
-                                                        + " 2.5.1."));
+                                                        + " 2.5.2."));
         Path kept = kept(data, release);
         if (!Files.isDirectory(kept)) {
             moveAside(data, kept);

@@ -140,8 +140,8 @@ class PlanAgreesWithDriverTest {
         List<String> targets = matches("--(?:to|then) nacos-server-(\\S+)\\.tar", commands);
         if (servers.accepts(from, to)) {
             assertThat(targets).as(pair).containsExactly(to);
-        } else if (servers.accepts(from, "2.5.1") && servers.accepts("2.5.1", to)) {
-            assertThat(targets).as(pair).containsExactly("2.5.1", to);
+        } else if (servers.accepts(from, "2.5.2") && servers.accepts("2.5.2", to)) {
+            assertThat(targets).as(pair).containsExactly("2.5.2", to);
         } else {
             assertThat(targets).as(pair).isEmpty();
             if (!version(to).below2()) {
