@@ -1,8 +1,8 @@
 # An image that takes the place of nacos/nacos-server: see docs/install.md.
-#   mvn -B -DskipTests package && docker build -t catamaran:0.3.0 .
+#   mvn -B -DskipTests package && docker build -t catamaran:0.4.0 .
 ARG BASE=eclipse-temurin:17-jre
 FROM ${BASE}
-LABEL org.opencontainers.image.title="Catamaran" org.opencontainers.image.version="0.3.0"
+LABEL org.opencontainers.image.title="Catamaran" org.opencontainers.image.version="0.4.0"
 
 # health checks that were written for Nacos call curl
 RUN command -v curl || { apt-get update && apt-get install -y --no-install-recommends curl && rm -rf /var/lib/apt/lists/*; }

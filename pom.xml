@@ -6,7 +6,7 @@
 
   <groupId>dev.catamaran</groupId>
   <artifactId>catamaran</artifactId>
-  <version>0.3.0</version>
+  <version>0.4.0</version>
   <packaging>pom</packaging>
   <name>Catamaran</name>
   <description>Carries a Nacos cluster from 1.x to 2.x without losing an acknowledged write.</description>
@@ -32,9 +32,9 @@
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
+    <project.build.outputTimestamp>2027-01-02T00:00:00Z</project.build.outputTimestamp>
 
-    <spring-boot.version>4.1.3</spring-boot.version>
+    <spring-boot.version>4.1.4</spring-boot.version>
     <!-- newer patch releases than Spring Boot manages -->
     <tomcat.version>11.0.30</tomcat.version>
     <jackson.version>3.1.10</jackson.version>
@@ -45,7 +45,7 @@
     <!-- what real 2.3.1-3.0.3 nodes run; newer lines do not resolve whole -->
     <jraft.version>1.3.14</jraft.version>
     <grpc.version>1.86.0</grpc.version>
-    <protobuf.version>3.25.8</protobuf.version>
+    <protobuf.version>3.25.9</protobuf.version>
     <rocksdb.version>8.8.1</rocksdb.version>
     <!-- the oldest RocksDB of any home; the tool calls only what it had, and is tried with the others -->
     <rocksdb-oldest.version>5.18.4</rocksdb-oldest.version>
@@ -61,10 +61,10 @@
     <progressbar.version>0.10.2</progressbar.version>
     <h2.version>2.5.252</h2.version>
     <xz.version>1.10</xz.version>
-    <jspecify.version>1.0.0</jspecify.version>
+    <jspecify.version>1.0.1</jspecify.version>
     <testcontainers.version>2.0.5</testcontainers.version>
     <opentest4j.version>1.3.0</opentest4j.version>
-    <archunit.version>1.4.1</archunit.version>
+    <archunit.version>1.4.2</archunit.version>
     <jqwik.version>1.9.3</jqwik.version>
     <jazzer.version>0.30.0</jazzer.version>
     <jmh.version>1.37</jmh.version>
