@@ -271,7 +271,7 @@ final class Watcher implements Observer.Alarm {
             Set<String> unreachable = new HashSet<>(fenced.get());
             Reading reading = observer.cluster().observe(observer.file().addresses(), canaries());
             unreachable.addAll(fenced.get());
-            countImpact(reading, reading.without(unreachable), during);
+            countImpact(reading.without(unreachable), during);
             judge(liveness(take(reading, during), reading, during));
             if (reloadsConfigs) {
                 // the server that is being replaced has clients until it stops
@@ -348,10 +348,10 @@ final class Watcher implements Observer.Alarm {
         return verdict.suspects();
     }
 
-    private synchronized void countImpact(Reading reading, Reading reachable, Expectation during) {
+    private synchronized void countImpact(Reading reachable, Expectation during) {
         long now = observer.ticker().nowMs();
         if (reachable.isServed() && !during.outage()) {
-            absences = absences.after(reading, now);
+            absences = absences.after(reachable, now);
             absences.returned()
                     .forEach(
                             (instance, awayMs) ->

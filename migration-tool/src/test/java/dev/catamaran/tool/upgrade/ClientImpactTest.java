@@ -55,6 +55,32 @@ class ClientImpactTest {
     }
 
     @Test
+    void anEndedInstanceThatOnlyAFencedServerListsHasNotComeBack() {
+        Simulation run = SwapTest.cluster(1, "2.3.2", "2.5.1");
+        long[] stoppedMs = {Long.MAX_VALUE};
+        boolean[] listedAgain = {false};
+        run.cluster.hook =
+                what -> {
+                    if (what.startsWith("after stop-old")) {
+                        stoppedMs[0] = Math.min(stoppedMs[0], run.cluster.nowMs());
+                    }
+                    for (SimulatedCluster.Machine one : run.cluster.machines) {
+                        long since = run.cluster.nowMs() - stoppedMs[0];
+                        boolean hasOldSnapshot =
+                                since > 4_000
+                                        && since < 40_000
+                                        && run.cluster.restarts.access(one.address)
+                                                != TrafficControl.Access.EVERYONE;
+                        listedAgain[0] |= hasOldSnapshot;
+                        one.stale = hasOldSnapshot || since < 0 ? Set.of("ended") : Set.of();
+                    }
+                };
+        run.upgrade();
+        assertThat(listedAgain[0]).isTrue();
+        assertThat(run.timeline).noneMatch(event -> event.text().contains("came back"));
+    }
+
+    @Test
     void aRollbackAnnouncesItsOutageAndDoesNotCallItHarm() {
         Simulation run = new Simulation(1);
         run.until = Optional.of("jraft");

@@ -73,6 +73,10 @@ final class SimulatedCluster implements ClusterClient, Platform, PlatformInspect
         boolean blindToCanaries;
         boolean stopsReplicating;
         Set<String> hidden = Set.of();
+
+        /** Ended instances that the watcher still finds here. */
+        Set<String> stale = Set.of();
+
         Set<String> seesDown = Set.of();
         boolean admitsAnonymous;
         boolean refusesLogins;
@@ -518,6 +522,7 @@ final class SimulatedCluster implements ClusterClient, Platform, PlatformInspect
         for (Machine machine : machines) {
             Set<String> listed = new HashSet<>(ephemeral);
             listed.removeAll(machine.hidden);
+            listed.addAll(machine.stale);
             Set<String> down = new HashSet<>(machine.seesDown);
             machines.stream().filter(one -> !answers(one)).forEach(one -> down.add(one.address));
             if (answers(machine)) {
