@@ -85,10 +85,17 @@ class ControlIT {
         rollByHand(hosts("plain-" + version, "rolling", version, target, option + " aftermath"));
     }
 
-    /** The control of the row {@code hosts-nginx-2.1.2}. */
-    @Test
-    void nginxWithAPlainRoll() throws IOException {
-        rollByHand(hosts("plain-nginx", "rolling", "2.1.2", "2.5.2", "stock nginx=apart"));
+    /** The controls of the rows {@code hosts-nginx-2.1.2} and {@code hosts-nginx-2.2-to-3}. */
+    @ParameterizedTest
+    @CsvSource({"2.1.2,2.5.2,apart", "2.2.3,3.1.1,host"})
+    void nginxWithAPlainRoll(String version, String target, String nginx) throws IOException {
+        rollByHand(
+                hosts(
+                        "plain-nginx-" + version,
+                        "rolling",
+                        version,
+                        target,
+                        "stock nginx=" + nginx));
     }
 
     private static void rollByHand(HostsSetup run) throws IOException {
@@ -104,6 +111,8 @@ class ControlIT {
                         new Recorder().idle(Duration.ofSeconds(30));
                     }
                     run.noteRestarts(from);
+                    // the target may refuse the old token, and the audit would find nothing
+                    run.request(Workload.LOG_IN);
                     run.audit();
                     run.noteFigures("the roll", from);
                     if (run.row.has("aftermath")) {
@@ -195,8 +204,12 @@ class ControlIT {
                 cp -a /opt/nacos/data /opt/nacos-2
                 chown -R nacos:nacos /opt/nacos-2
                 systemd-run --unit=nacos2 --service-type=forking --uid=nacos --working-directory=/opt/nacos-2 \\
-                    --setenv=JAVA_HOME=/usr/lib/jvm/java-17-openjdk-amd64 /bin/bash /opt/nacos-2/bin/startup.sh
-                """);
+                    --setenv=JAVA_HOME=%s /bin/bash /opt/nacos-2/bin/startup.sh
+                """
+                        .formatted(
+                                target.startsWith("3.")
+                                        ? "/usr/lib/jvm/java-17-openjdk-amd64"
+                                        : Hosts.JAVA_8));
         awaitStart(run, host);
     }
 

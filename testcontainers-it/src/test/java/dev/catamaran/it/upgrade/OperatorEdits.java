@@ -33,6 +33,10 @@ record OperatorEdits(String service, String offlineIp, String reweightedIp) {
         put(server, SERVICE, Map.of("protectThreshold", "" + THRESHOLD, "metadata", "team=a"));
     }
 
+    void resetWeight(NacosApi server) {
+        put(server, INSTANCE, Map.of("ip", reweightedIp, "weight", "1"));
+    }
+
     void setEnabled(NacosApi server, boolean enabled) {
         put(server, INSTANCE, Map.of("ip", offlineIp, "enabled", "" + enabled));
     }

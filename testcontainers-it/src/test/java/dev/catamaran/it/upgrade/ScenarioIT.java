@@ -48,6 +48,8 @@ class ScenarioIT {
                     prepare(run, row, checkout);
                     if (row.has(SecretRotation.OPTION)) {
                         new SecretRotation((HostsSetup) run).play();
+                    } else if (row.has(InterruptedRoll.OPTION)) {
+                        new InterruptedRoll((HostsSetup) run).play();
                     } else if (row.direction().equals("restart")) {
                         run.restart();
                     } else if (row.isSingle()) {

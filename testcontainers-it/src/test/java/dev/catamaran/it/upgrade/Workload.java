@@ -65,6 +65,7 @@ final class Workload {
     static final String GRPC = "add gRPC applications";
     static final String EDIT = "edit instances and services";
     static final String LOG_IN = "renew the admin's token";
+    static final String RESET_WEIGHT = "reset an edited weight";
     static final String END_WRITES = "end the writes";
     static final String BEGIN_HEAVY = "begin the heavy period";
     static final String END_HEAVY = "end the heavy period";
@@ -297,6 +298,8 @@ final class Workload {
                 logIn();
             } else if (request.equals(EDIT)) {
                 edit();
+            } else if (request.equals(RESET_WEIGHT)) {
+                edits.get(0).resetWeight(servers.get(0));
             } else if (request.equals(END_WRITES)) {
                 writing = false;
             } else if (request.equals(BEGIN_HEAVY)) {
