@@ -3,6 +3,7 @@ package dev.catamaran.tool.upgrade;
 import dev.catamaran.tool.upgrade.TrafficControl.Access;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -25,6 +26,9 @@ final class ClientFence {
     /** Linux sends a dropped packet again after about 3, 7, 13 and 27 s. */
     private static final Duration DELAY_LIMIT = Duration.ofSeconds(12);
 
+    /** The first of those pauses, each of which is twice as long as the last. */
+    private static final long RETRANSMISSION_MS = 210;
+
     private static final Duration DELAY_POLL = Duration.ofMillis(200);
 
     /** Makes a server leave or join its cluster. */
@@ -41,6 +45,8 @@ final class ClientFence {
     private final Map<String, Access> restricted = new ConcurrentHashMap<>();
     private final Set<String> fenced = ConcurrentHashMap.newKeySet();
     private @Nullable Runnable stopRenewing;
+    private volatile long delayedUntilMs = Long.MIN_VALUE;
+    private Duration longestWait = Duration.ZERO;
 
     ClientFence(Observer observer, TrafficControl traffic) {
         this.observer = observer;
@@ -147,8 +153,31 @@ final class ClientFence {
             stopExtending.run();
             setDelay(0);
         }
-        observer.log()
-                .accept("  writes flow again after %d ms".formatted(ticker.nowMs() - beganMs));
+        long delayMs = ticker.nowMs() - beganMs;
+        if (hasDelayedWritesSince(beganMs)) {
+            longestWait = Collections.max(List.of(longestWait, retransmissionAfter(delayMs)));
+        }
+        observer.log().accept("  writes flow again after %d ms".formatted(delayMs));
+    }
+
+    /** When TCP first repeats a packet that has been dropped for this long. */
+    private static Duration retransmissionAfter(long delayMs) {
+        long waitMs = RETRANSMISSION_MS;
+        while (waitMs < delayMs) {
+            waitMs = 2 * waitMs + RETRANSMISSION_MS;
+        }
+        return Duration.ofMillis(waitMs);
+    }
+
+    boolean hasDelayedWritesSince(long timeMs) {
+        return delayedUntilMs >= timeMs;
+    }
+
+    /** The longest that a client's write can have waited since the last call of this method. */
+    Duration takeLongestWait() {
+        Duration longest = longestWait;
+        longestWait = Duration.ZERO;
+        return longest;
     }
 
     private static List<String> problemsOf(Observer.Check check)
@@ -163,6 +192,9 @@ final class ClientFence {
     private void setDelay(long seconds) {
         try {
             traffic.delayWrites(Duration.ofSeconds(seconds));
+            long untilMs = observer.ticker().nowMs() + seconds * 1000;
+            // the end of a delay that never began must not count as one
+            delayedUntilMs = seconds > 0 ? untilMs : Math.min(delayedUntilMs, untilMs);
         } catch (IOException e) {
             observer.warn("the delay of writes cannot be changed: " + e.getMessage());
         } catch (InterruptedException e) {

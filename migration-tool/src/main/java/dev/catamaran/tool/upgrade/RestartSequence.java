@@ -70,7 +70,7 @@ final class RestartSequence {
         this.watcher = watcher;
         this.traffic = traffic;
         this.fence = new ClientFence(observer, traffic);
-        watcher.discount(fence::fencedNodes);
+        watcher.discount(fence);
         this.drain =
                 new ConnectionDrain(
                         observer,
@@ -103,12 +103,10 @@ final class RestartSequence {
     void closeSingle(String node) throws StepFailedException, InterruptedException {
         // only a packet filter opens by itself if the driver dies, and these clients have no other
         // server
-        snapshot =
-                observer.file().packetFilter()
-                        ? EphemeralSnapshot.readFrom(observer, node)
-                        : EphemeralSnapshot.NONE;
-        if (snapshot.instances().isEmpty() || !fence.restrict(node, Access.PEERS)) {
-            snapshot = EphemeralSnapshot.NONE;
+        if (observer.file().packetFilter()) {
+            EphemeralSnapshot registered = EphemeralSnapshot.readFrom(observer, node);
+            // also without instances, since a starting server refuses every login for 5 s
+            snapshot = fence.restrict(node, Access.PEERS) ? registered : EphemeralSnapshot.NONE;
         }
     }
 

@@ -195,7 +195,7 @@ record Swap(
                 .isEmpty()) {
             if (wasUpgraded()) {
                 observer.warn(
-                        "if the old server cannot open its Derby database, put"
+                        "if the old server uses Derby and cannot open that database, put"
                                 + " data/derby-data-before-N in its place");
                 content.recordDifferences(
                         node,
@@ -209,8 +209,8 @@ record Swap(
                     node,
                     List.of(
                             next().title()
-                                    + " has lost content, so a Derby database returns as it was"
-                                    + " before the upgrade"));
+                                    + " has lost content. If it uses Derby, that database returns"
+                                    + " as it was before the upgrade"));
             job.setMark(LOST_CONTENT, "yes");
         } else {
             // the old server must not start on outdated configs; failures are retried later

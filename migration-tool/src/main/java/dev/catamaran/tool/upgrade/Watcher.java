@@ -23,7 +23,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -64,7 +63,7 @@ final class Watcher implements Observer.Alarm {
 
     private volatile String ended = "";
 
-    private volatile Supplier<Set<String>> fenced = Set::of;
+    private volatile ClientFence fence;
 
     // guarded by this
     private Verdict verdict = Verdict.HEALTHY;
@@ -84,6 +83,7 @@ final class Watcher implements Observer.Alarm {
         this.observer = observer;
         this.platform = platform;
         this.store = store;
+        this.fence = new ClientFence(observer, TrafficControl.NONE);
     }
 
     /**
@@ -172,9 +172,9 @@ final class Watcher implements Observer.Alarm {
         started = new Started(start, address);
     }
 
-    /** Names the nodes that refuse clients, whose answers no consumer sees. */
-    void discount(Supplier<Set<String>> fencedNodes) {
-        fenced = fencedNodes;
+    /** The driver's probes pass this fence, so they can meet failures that no client does. */
+    void discount(ClientFence clientFence) {
+        fence = clientFence;
     }
 
     void unfollow() {
@@ -234,9 +234,16 @@ final class Watcher implements Observer.Alarm {
         return unmet;
     }
 
-    /** Completes the step's timeline, and says for how long canaries failed; empty if none did. */
+    /** Completes the step's timeline, and says how long writes waited or failed, if any did. */
     synchronized String endStep() {
         recordReturns();
+        Duration delayed = fence.takeLongestWait();
+        if (!delayed.isZero()) {
+            // the gaps are counted between readings, and rounded down
+            Duration gap = delayed.plusMillis(500).minus(INTERVAL);
+            noteGap(Reading.Write.EPHEMERAL.title(), gap);
+            noteGap(Reading.Write.PERSISTENT.title(), gap);
+        }
         return longestGaps.entrySet().stream()
                 .map(
                         gap ->
@@ -268,9 +275,13 @@ final class Watcher implements Observer.Alarm {
             }
             // taken first, so that a slow reading is judged by the step that it began in
             Expectation during = expected;
-            Set<String> unreachable = new HashSet<>(fenced.get());
+            long beganMs = observer.ticker().nowMs();
+            Set<String> unreachable = new HashSet<>(fence.fencedNodes());
             Reading reading = observer.cluster().observe(observer.file().addresses(), canaries());
-            unreachable.addAll(fenced.get());
+            unreachable.addAll(fence.fencedNodes());
+            if (fence.hasDelayedWritesSince(beganMs)) {
+                reading = reading.withoutFailedNamingWrites();
+            }
             countImpact(reading.without(unreachable), during);
             judge(liveness(take(reading, during), reading, during));
             if (reloadsConfigs) {

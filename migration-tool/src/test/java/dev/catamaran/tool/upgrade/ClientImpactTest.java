@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a run says about its effect on clients, beforehand and afterwards. */
 class ClientImpactTest {
@@ -52,6 +54,20 @@ class ClientImpactTest {
                                                         == TrafficControl.Access.DRIVER);
         assertThat(summary(run, run.upgrade()))
                 .contains("missed no instance, and none of the driver's probes failed");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"4000,7", "8000,13"})
+    void delayedWritesCountAsTheirWaitForTcpAndNotAsFailures(long detectionMs, int seconds) {
+        Simulation run = SwapTest.cluster(1, "2.3.2", "2.5.1");
+        run.cluster.dropsCalls = false;
+        run.cluster.restarts.delaysWrites = true;
+        run.cluster.restarts.detectionMs = detectionMs;
+        run.cluster.failsWritesWhileDelayed = true;
+        assertThat(summary(run, run.upgrade()))
+                .contains(
+                        "none of the driver's probes failed",
+                        "persistent writes waited or failed for about %d s".formatted(seconds));
     }
 
     @Test

@@ -119,6 +119,7 @@ final class SimulatedCluster implements ClusterClient, Platform, PlatformInspect
     String companion = COMPANION;
     boolean hasHooks = true;
     boolean dropsCalls = true;
+    boolean failsWritesWhileDelayed;
     boolean companionRuns;
     boolean schemaApplied;
     boolean mayStopAll;
@@ -537,7 +538,9 @@ final class SimulatedCluster implements ClusterClient, Platform, PlatformInspect
                             machine.refusesLogins ? "token invalid" : "",
                             listed,
                             down,
-                            machine.failsWrites
+                            (machine.failsWrites
+                                                    || (failsWritesWhileDelayed
+                                                            && restarts.delayedUntilMs > nowMs))
                                             && sent.stream()
                                                     .anyMatch(
                                                             one ->

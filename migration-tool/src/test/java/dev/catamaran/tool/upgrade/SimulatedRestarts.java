@@ -75,6 +75,7 @@ final class SimulatedRestarts implements RestartClient, TrafficControl {
     long delayedUntilMs;
     private long delayedSinceMs = -1;
     boolean hasFilter = true;
+    boolean hasInstances = true;
     boolean filterLocksOutDriver;
     boolean grpcIsBlocked;
     boolean dropsLoseTheirAnswers;
@@ -114,6 +115,9 @@ final class SimulatedRestarts implements RestartClient, TrafficControl {
     }
 
     List<InstanceRecord> registered() {
+        if (!hasInstances) {
+            return List.of();
+        }
         return List.of(
                 new InstanceRecord(
                         EDITED, 1, !offline, true, true, new TreeMap<>(), "", LegacyExtras.NONE));

@@ -385,6 +385,24 @@ class SwapTest {
     }
 
     @Test
+    void aSingleServerWithOnlyConfigsAlsoStartsOutOfItsClientsReach() {
+        Simulation simulation = single(1);
+        SimulatedCluster cluster = simulation.cluster;
+        cluster.restarts.hasInstances = false;
+        List<TrafficControl.Access> atStart = new ArrayList<>();
+        cluster.hook =
+                what -> {
+                    if (what.startsWith("after start-new")) {
+                        atStart.add(cluster.restarts.access(cluster.leader.address));
+                    }
+                };
+        assertThat(simulation.upgrade().outcome()).isEqualTo(Outcome.UPGRADED);
+        assertThat(atStart).containsExactly(TrafficControl.Access.PEERS);
+        assertThat(cluster.restarts.access(cluster.leader.address))
+                .isEqualTo(TrafficControl.Access.EVERYONE);
+    }
+
+    @Test
     void anInstanceThatIsNeverListedDoesNotCountAsRestored() throws Exception {
         Simulation simulation = single(1);
         Observer real = simulation.observer();

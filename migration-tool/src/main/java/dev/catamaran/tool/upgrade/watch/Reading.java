@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade.watch;
 
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -59,7 +60,14 @@ public record Reading(List<NodeReading> nodes, Map<String, Set<String>> unedited
             String error,
             Set<String> instances,
             Set<String> seesDown,
-            Map<Write, String> failedWrites) {}
+            Map<Write, String> failedWrites) {
+
+        private NodeReading withoutFailedNamingWrites() {
+            Map<Write, String> ofConfigs = new HashMap<>(failedWrites);
+            ofConfigs.keySet().retainAll(Set.of(Write.CONFIG));
+            return new NodeReading(address, answer, error, instances, seesDown, ofConfigs);
+        }
+    }
 
     List<NodeReading> listing() {
         return nodes.stream().filter(node -> node.answer() == Answer.LISTED).toList();
@@ -75,6 +83,12 @@ public record Reading(List<NodeReading> nodes, Map<String, Set<String>> unedited
     public Reading without(Set<String> fenced) {
         return new Reading(
                 nodes.stream().filter(node -> !fenced.contains(node.address())).toList());
+    }
+
+    /** The same reading for clients whose naming writes were delayed, and so did not fail. */
+    public Reading withoutFailedNamingWrites() {
+        return new Reading(
+                nodes.stream().map(NodeReading::withoutFailedNamingWrites).toList(), unedited);
     }
 
     /** The lists and writes that failed, apart from those at a server that is down on purpose. */
