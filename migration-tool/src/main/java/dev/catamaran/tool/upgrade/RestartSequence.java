@@ -44,6 +44,9 @@ final class RestartSequence {
 
     private static final Duration TRANSFER_LIMIT = Duration.ofSeconds(5);
 
+    /** The longest time for which a Nacos server sends writes to a former raft leader. */
+    private static final Duration LEADER_LOOKUP = Duration.ofMillis(10_500);
+
     /** Nacos reads its users and roles every 15 s. */
     private static final Duration TOKEN_LIMIT = Duration.ofSeconds(20);
 
@@ -129,10 +132,12 @@ final class RestartSequence {
             fence.restrict(node, Access.PEERS);
             configsBeforeStop = new CatchUp(observer, gate, node).configs();
             if (server.runs().test(observer.cluster().node(node))) {
+                long leadersKnownAtMs = server.isMember() ? moveLeadersOffMember(node) : 0;
                 moveLeadersBeforeClients(node);
                 boolean vacated = vacate(node);
                 settings.lowerFailureThreshold(observer.state(), node);
                 if (!isUndo()) {
+                    observer.pause(Duration.ofMillis(leadersKnownAtMs - observer.ticker().nowMs()));
                     new ExpiryPause(observer, job).saveForNextStart(node);
                     // the drain has taken time, and a second stop could cost the majority
                     observer.awaitState(
@@ -236,6 +241,36 @@ final class RestartSequence {
     }
 
     /**
+     * A member passes writes on to a Nacos leader, so none fails while the Nacos servers still take
+     * the member for their leader. Returns the time until which it must therefore run.
+     */
+    private long moveLeadersOffMember(String node)
+            throws StepFailedException, InterruptedException {
+        ClusterState cluster = observer.state();
+        Map<String, String> transfers = transfers(cluster, node);
+        transfers.values().retainAll(nacosPeers(cluster, node));
+        if (isUndo() || transfers.isEmpty()) {
+            return 0;
+        }
+        if (fence.canDelayWrites(node)) {
+            transferWhileWritesWait(node, transfers);
+        } else {
+            transfer(node, transfers);
+        }
+        return observer.ticker().nowMs() + LEADER_LOOKUP.toMillis();
+    }
+
+    private void transferWhileWritesWait(String node, Map<String, String> transfers)
+            throws StepFailedException, InterruptedException {
+        fence.delayWrites(
+                () -> transfer(node, transfers),
+                () -> {
+                    writeThroughEveryOwner(observer.file().addresses());
+                    return List.of();
+                });
+    }
+
+    /**
      * Persistent writes over gRPC cannot be delayed, and fail at a server that has not yet found
      * the new leader. An old server's clients still use HTTP, and the server that was last replaced
      * has no clients.
@@ -260,12 +295,7 @@ final class RestartSequence {
         if (overHttp.contains(node)
                 && overHttp.size() < cluster.nodes().size()
                 && !transfers.isEmpty()) {
-            fence.delayWrites(
-                    () -> transfer(node, transfers),
-                    () -> {
-                        writeThroughEveryOwner(observer.file().addresses());
-                        return List.of();
-                    });
+            transferWhileWritesWait(node, transfers);
         }
     }
 

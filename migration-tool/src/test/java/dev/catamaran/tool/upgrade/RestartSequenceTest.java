@@ -17,6 +17,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What applications and operators see of a roll and a restart, on simulated servers. */
 class RestartSequenceTest {
@@ -68,6 +70,26 @@ class RestartSequenceTest {
         assertEnds(run, rollWithDelays(), Outcome.UPGRADED, "2.5.1", "the roll");
         assertThat(cluster.restarts.delaysMs).as("also for the leader's move").hasSize(7);
         assertThat(cluster.restarts.delaysMs.get(0)).isBetween(4_000L, 5_000L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aMemberRunsUntilNacosHasLookedUpItsSuccessorAsLeader(boolean delaysWrites) {
+        Simulation staged = new Simulation(1);
+        SimulatedRestarts restarts = staged.cluster.restarts;
+        staged.cluster.dropsCalls = false;
+        restarts.delaysWrites = delaysWrites;
+        List<Long> sinceTransferMs = new ArrayList<>();
+        staged.cluster.hook =
+                what -> {
+                    Long lostAtMs =
+                            restarts.lostLeadAtMs.get(what.substring(what.lastIndexOf(' ') + 1));
+                    if (what.startsWith("before stop-catamaran") && lostAtMs != null) {
+                        sinceTransferMs.add(staged.cluster.nowMs() - lostAtMs);
+                    }
+                };
+        staged.assertEndsOn(Software.NACOS_2, staged.upgrade(), "the upgrade");
+        assertThat(sinceTransferMs).isNotEmpty().allMatch(millis -> millis >= 10_000);
     }
 
     @Test

@@ -65,6 +65,8 @@ final class SimulatedRestarts implements RestartClient, TrafficControl {
     /** How long the clients take to register again after a move. */
     long registrationMs = 4_000;
 
+    final Map<String, Long> lostLeadAtMs = new HashMap<>();
+
     /** The length of each delay of writes. */
     final List<Long> delaysMs = new ArrayList<>();
 
@@ -298,6 +300,7 @@ final class SimulatedRestarts implements RestartClient, TrafficControl {
     public void transferLeader(String address, String group, String successor) throws IOException {
         cluster.forbid(anyAcknowledgesRefusals(), "a former leader's refusal was acknowledged");
         cluster.leader = cluster.reach(successor);
+        lostLeadAtMs.put(address, cluster.nowMs());
     }
 
     @Override

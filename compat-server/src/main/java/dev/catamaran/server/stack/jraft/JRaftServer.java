@@ -250,7 +250,8 @@ public final class JRaftServer implements AutoCloseable {
         RaftPort opening = new RaftPort(settings, electorate, cluster);
         port = opening;
         PeerProcessors processors =
-                new PeerProcessors(handlers, group(Groups.KEY_VALUES), keyValues);
+                new PeerProcessors(
+                        handlers, stack.dispatcher(), group(Groups.KEY_VALUES), keyValues);
         RpcServer server = opening.open(processors, core, cli);
         timer.scheduleWithFixedDelay(
                 Steady.work("resolving-members", opening::resolve),

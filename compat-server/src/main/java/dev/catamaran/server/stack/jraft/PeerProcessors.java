@@ -31,6 +31,7 @@ final class PeerProcessors {
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(2);
 
     private final Map<String, JRaftWriteHandler> handlers;
+    private final WriteDispatcher dispatcher;
     private final RaftGroup keyValues;
     private final KeyValuesState values;
 
@@ -38,12 +39,17 @@ final class PeerProcessors {
      * The calls of these groups.
      *
      * @param handlers where writes are taken, by group
+     * @param dispatcher passes on the writes that were meant for a Nacos leader
      * @param keyValues the one group that answers reads
      * @param values its state
      */
     PeerProcessors(
-            Map<String, JRaftWriteHandler> handlers, RaftGroup keyValues, KeyValuesState values) {
+            Map<String, JRaftWriteHandler> handlers,
+            WriteDispatcher dispatcher,
+            RaftGroup keyValues,
+            KeyValuesState values) {
         this.handlers = Map.copyOf(requireNonNull(handlers, "handlers is null"));
+        this.dispatcher = requireNonNull(dispatcher, "dispatcher is null");
         this.keyValues = requireNonNull(keyValues, "keyValues is null");
         this.values = requireNonNull(values, "values is null");
     }
@@ -73,7 +79,9 @@ final class PeerProcessors {
         if (handler == null) {
             return CompletableFuture.completedFuture(WriteResponses.noGroup(request.getGroup()));
         }
-        return handler.take(request)
+        return dispatcher
+                .relay(request)
+                .orElseGet(() -> handler.take(request))
                 .handle(
                         (result, error) -> {
                             if (error == null) {

@@ -103,6 +103,22 @@ final class WriteDispatcher {
                         TimeUnit.MILLISECONDS);
     }
 
+    /**
+     * Passes the write of a Nacos server on to the Nacos server that leads its group. The sender
+     * looks up a new leader only every 5 to 10 s. Nacos passes no write on, so this cannot loop.
+     *
+     * @return empty for a member's write, and unless a Nacos server leads
+     */
+    Optional<CompletableFuture<WriteResult>> relay(WriteRequest request) {
+        if (WriteMetadata.isSigned(request)) {
+            return Optional.empty();
+        }
+        return group(request.getGroup())
+                .leader()
+                .filter(real::contains)
+                .flatMap(leader -> targets.map(open -> open.client().send(leader, request)));
+    }
+
     /** What this thread sends to a group in {@code sends} reaches its leader as one batch. */
     void together(String name, Runnable sends) {
         Optional<Targets> open = targets;

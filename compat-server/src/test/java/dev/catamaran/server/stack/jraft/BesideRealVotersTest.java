@@ -6,14 +6,19 @@ import static org.awaitility.Awaitility.await;
 import com.alibaba.nacos.consistency.entity.WriteRequest;
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.entity.PeerId;
+import com.alipay.sofa.jraft.option.RpcOptions;
+import com.alipay.sofa.jraft.rpc.RpcClient;
+import com.alipay.sofa.jraft.util.RpcFactoryHelper;
 import dev.catamaran.judgement.MemberEvidence;
 import dev.catamaran.judgement.Phase;
 import dev.catamaran.registry.records.ServiceKey;
+import dev.catamaran.registry.records.ServiceRecord;
 import dev.catamaran.registry.records.SwitchRecord;
 import dev.catamaran.registry.v1.BatchRequests;
 import dev.catamaran.registry.v1.LegacyDatum;
 import dev.catamaran.registry.v1.LegacyKey;
 import dev.catamaran.server.member.MemberInfo;
+import dev.catamaran.server.stack.WriteResult;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -58,6 +63,39 @@ class BesideRealVotersTest {
                                                             leader.filter(one -> !one.equals(self))
                                                                     .isPresent()));
             assertThat(ours.views().get(Groups.KEY_VALUES).peers()).hasSize(3);
+        }
+    }
+
+    @Test
+    void passesOnAWriteThatANacosServerHasSentToTheFormerLeader() throws Exception {
+        FixedWatch watch = new FixedWatch(FixedWatch.in(Phase.JRAFT, 4));
+        RpcClient rpc = RpcFactoryHelper.rpcFactory().createRpcClient();
+        try (ThreeMembers members = ThreeMembers.started(root, watch)) {
+            members.awaitReady();
+            // only then do members take the writes of Nacos servers
+            watch.set(FixedWatch.in(Phase.FINALIZED, 5));
+            rpc.init(new RpcOptions());
+            JRaftServer leader = members.leaderOf(Groups.SERVICES);
+            String nacos = members.addressOf(leader);
+            String follower =
+                    members.addresses().stream()
+                            .filter(one -> !one.equals(nacos))
+                            .findFirst()
+                            .orElseThrow();
+            ServiceKey orders = ServiceKey.of("", "", "orders");
+            WriteRequest write = ServicesState.put(ServiceRecord.ofDefaults(orders));
+            LeaderClient sender = new LeaderClient(rpc);
+            assertThat(sender.send(follower, write).join())
+                    .as("while a member leads")
+                    .isEqualTo(
+                            new WriteResult.NotNow("this member does not lead " + Groups.SERVICES));
+
+            ((JRaftStack) members.member(follower).stack()).dispatcher().real(Set.of(nacos));
+
+            assertThat(sender.send(follower, write).join()).isInstanceOf(WriteResult.Done.class);
+            assertThat(leader.stack().copy().table().entry(orders)).isPresent();
+        } finally {
+            rpc.shutdown();
         }
     }
 

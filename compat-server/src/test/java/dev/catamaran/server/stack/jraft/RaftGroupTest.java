@@ -45,7 +45,12 @@ class RaftGroupTest {
                         () -> new Electorate(members, members, false, Set.of()),
                         () -> "");
         try {
-            RpcServer server = port.open(new PeerProcessors(Map.of(), group, state), timer, timer);
+            RpcServer server =
+                    port.open(
+                            new PeerProcessors(
+                                    Map.of(), new WriteDispatcher("", Map.of()), group, state),
+                            timer,
+                            timer);
             group.start(settings, PeerAddresses.configuration(members), server);
 
             assertThatThrownBy(() -> group.readIndex(WITHOUT_LEADER).join())
