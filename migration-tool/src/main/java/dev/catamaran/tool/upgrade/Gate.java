@@ -276,7 +276,12 @@ record Gate(
                     : new StepFailedException.UndoWouldNotHelp(String.valueOf(failed.getMessage()));
         }
         notePassed(last);
-        return summary(before, before.missingFrom(last))
+        Baseline missing = before.missingFrom(last);
+        if (allowed.equals(AllowedMissing.ALL)) {
+            // if the step stops for another reason, the operator need not accept these again
+            job.store().saveBaseline(before.without(missing));
+        }
+        return summary(before, missing)
                 + (step.endangersEdits() || tracksEdits() ? requireEdits(last) : "")
                 + content(step).pass();
     }

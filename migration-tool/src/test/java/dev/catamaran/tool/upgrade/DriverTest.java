@@ -281,6 +281,20 @@ class DriverTest {
     }
 
     @Test
+    void anInstanceThatAnOperatorTakesOfflineIsNotMissing() {
+        String key = SimulatedRestarts.EDITED.toString();
+        cluster.ephemeral.clear();
+        cluster.ephemeral.add(key);
+        cluster.restarts.offline = false;
+        atFirstMember(
+                member -> {
+                    cluster.ephemeral.remove(key);
+                    cluster.restarts.offline = true;
+                });
+        pauseAfter(run, "catamaran-1");
+    }
+
+    @Test
     void theSoakFindsAFaultThatComesLate() {
         pauseAfter(run, "jraft");
         long breaks = cluster.nowMs() + 30_000;

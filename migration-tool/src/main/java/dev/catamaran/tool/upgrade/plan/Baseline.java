@@ -45,15 +45,27 @@ public record Baseline(Set<String> ephemeral, Set<String> persistent, Edits edit
         return Duration.ofSeconds(15).plusMillis(5L * persistent.size());
     }
 
-    /** The part of this baseline that no node shows any more. */
+    /** The part of this baseline that no node shows any more, not even as offline. */
     public Baseline missingFrom(Collection<Inventory> nodes) {
         Set<String> missingEphemeral = new HashSet<>(ephemeral);
         Set<String> missingPersistent = new HashSet<>(persistent);
         for (Inventory node : nodes) {
             missingEphemeral.removeAll(node.ephemeral());
+            node.registered().stream()
+                    .filter(instance -> !instance.enabled())
+                    .forEach(instance -> missingEphemeral.remove(instance.key().toString()));
             missingPersistent.removeAll(node.persistent());
         }
         return new Baseline(missingEphemeral, missingPersistent, Edits.NONE);
+    }
+
+    /** This baseline without the instances of another. */
+    public Baseline without(Baseline other) {
+        Set<String> keptEphemeral = new HashSet<>(ephemeral);
+        Set<String> keptPersistent = new HashSet<>(persistent);
+        keptEphemeral.removeAll(other.ephemeral);
+        keptPersistent.removeAll(other.persistent);
+        return new Baseline(keptEphemeral, keptPersistent, edits);
     }
 
     /**
