@@ -46,6 +46,7 @@ final class ClientFence {
     private final Set<String> fenced = ConcurrentHashMap.newKeySet();
     private @Nullable Runnable stopRenewing;
     private volatile long delayedUntilMs = Long.MIN_VALUE;
+    private long retransmittedAtMs;
     private Duration longestWait = Duration.ZERO;
 
     ClientFence(Observer observer, TrafficControl traffic) {
@@ -127,6 +128,8 @@ final class ClientFence {
     void delayWrites(MembershipChange change, Observer.Check followed)
             throws StepFailedException, InterruptedException {
         Ticker ticker = observer.ticker();
+        // a write that still waits for TCP after the last delay would wait through this one too
+        observer.pause(Duration.ofMillis(retransmittedAtMs - ticker.nowMs()));
         long beganMs = ticker.nowMs();
         long endMs = beganMs + DELAY_LIMIT.toMillis();
         setDelay(DELAY.toSeconds());
@@ -155,6 +158,7 @@ final class ClientFence {
         }
         long delayMs = ticker.nowMs() - beganMs;
         if (hasDelayedWritesSince(beganMs)) {
+            retransmittedAtMs = ticker.nowMs() + delayMs + 3 * RETRANSMISSION_MS;
             longestWait = Collections.max(List.of(longestWait, retransmissionAfter(delayMs)));
         }
         observer.log().accept("  writes flow again after %d ms".formatted(delayMs));

@@ -76,6 +76,7 @@ final class SimulatedRestarts implements RestartClient, TrafficControl {
     boolean delaysWrites;
     long delayedUntilMs;
     private long delayedSinceMs = -1;
+    private long retransmittedAtMs;
     boolean hasFilter = true;
     boolean hasInstances = true;
     boolean filterLocksOutDriver;
@@ -244,8 +245,11 @@ final class SimulatedRestarts implements RestartClient, TrafficControl {
         delayedUntilMs = cluster.nowMs() + time.toMillis();
         if (time.isZero()) {
             delaysMs.add(cluster.nowMs() - delayedSinceMs);
+            retransmittedAtMs = 2 * cluster.nowMs() - delayedSinceMs;
             delayedSinceMs = -1;
         } else if (delayedSinceMs < 0) {
+            cluster.forbid(
+                    cluster.nowMs() < retransmittedAtMs, "a write waited through two delays");
             delayedSinceMs = cluster.nowMs();
         }
     }

@@ -66,6 +66,10 @@ record Balancers(List<String> words) {
             notes.add(
                     "%s runs on the machine of %s. If a floating address leads straight to Nacos there, the packet filter cannot send its clients to another server.%s"
                             .formatted(values("manager").get(0), server, REMEDY));
+        } else if (!values("second").isEmpty()) {
+            notes.add(
+                    "The machine of %s also has the address %s. No client is connected to it now, but the packet filter could not send such clients to another server.%s"
+                            .formatted(server, String.join(" and ", values("second")), REMEDY));
         }
         return notes;
     }

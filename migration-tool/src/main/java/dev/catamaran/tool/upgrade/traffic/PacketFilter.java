@@ -245,9 +245,10 @@ public final class PacketFilter implements TrafficControl {
             notes.add(
                     file.addresses().stream().anyMatch(this::canDelayWrites)
                             ? "When a server leaves or returns, HTTP naming writes wait for up to 7"
-                                    + " s, rarely 14 s. A caller with a shorter timeout fails, and"
-                                    + " its write can arrive late. delay-writes: false turns that"
-                                    + " off."
+                                    + " s, and at some stops 14 s. A caller with a shorter timeout"
+                                    + " fails, and its write can arrive late. A heartbeat can fail"
+                                    + " meanwhile, which expires nothing. delay-writes: false turns"
+                                    + " the delay off."
                             : "Some HTTP naming writes fail when a server leaves or returns. To"
                                   + " prevent that, the driver needs delay-writes: true, and a host"
                                   + " or container with a packet filter for each server.");

@@ -177,7 +177,8 @@ iptables_script() {
 }
 
 # Prints proxy=NAME=USER, without a user if no rule can tell its packets from a server's; manager=NAME
-# for a program that moves addresses; and floating=ADDRESS for any other address that clients use.
+# for a program that moves addresses; floating=ADDRESS for any other address that clients use; and
+# second=ADDRESS for any other address of the server's interface, since short connections are rarely seen.
 balancers() {
     local process user command processes
     processes=$(ps -eo pid=,ppid=,uid=,comm=)
@@ -190,6 +191,8 @@ balancers() {
         done
     awk '$4 ~ /^(keepalived|pacemakerd|ucarp)$/ { print "manager=" $4 }' <<<"$processes"
     [ -n "$own_address" ] || return 0
+    ip -o -4 address show dev "$(ip -o address show to "$own_address" | awk 'NR == 1 { print $2 }')" |
+        awk -v own="$own_address" '{ sub(/\/.*/, "", $4); if ($4 != own && $4 !~ /^127\./) print "second=" $4 }'
     ! grep -qsE "^TCP .*:$(printf %04X "$port") " /proc/net/ip_vs || echo floating=IPVS
     ss -tn state connected "( sport = :$port or sport = :$grpc )" |
         awk -v own="$own_address" 'NR > 1 { gsub(/:[0-9]+$|[][]|::ffff:/, "", $4)

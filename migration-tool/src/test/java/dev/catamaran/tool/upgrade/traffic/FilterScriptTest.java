@@ -171,6 +171,9 @@ class FilterScriptTest {
         filter(hidden, "driver", 60);
         assertThat(refused()).contains("client:8848");
         shellIn(server).run("ip address add 10.43.0.9/32 dev eth0");
+        assertThat(filter(hidden, "probe", 60))
+                .contains("second=10.43.0.9")
+                .doesNotContain("floating=");
         shellIn(callers)
                 .run(
                         "ip route add 10.43.0.9 dev eth0 src 10.43.0.4 && :"
