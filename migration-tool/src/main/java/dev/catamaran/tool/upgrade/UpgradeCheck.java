@@ -14,6 +14,7 @@ import dev.catamaran.tool.upgrade.plan.Inventory;
 import dev.catamaran.tool.upgrade.plan.Planner;
 import dev.catamaran.tool.upgrade.plan.SecondJob;
 import dev.catamaran.tool.upgrade.plan.Step;
+import dev.catamaran.tool.upgrade.settings.TemporarySettings;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -114,6 +115,15 @@ public record UpgradeCheck(Observer observer, Platform platform) {
                                     platform.inspector().traffic().describe().stream()
                                             .map(CheckResult.CALLERS::concat)
                                             .toList()));
+        }
+        if (healthy && observer.file().way() != Way.SINGLE && !result.releases().isEmpty()) {
+            List<String> obstacles =
+                    TemporarySettings.describeObstacles(
+                            platform.inspector().settingsControl(), cluster, result.target());
+            result =
+                    result.and(
+                            CheckResult.ofNotes(
+                                    obstacles.stream().map(CheckResult.CALLERS::concat).toList()));
         }
         if (healthy) {
             result = result.and(clients());

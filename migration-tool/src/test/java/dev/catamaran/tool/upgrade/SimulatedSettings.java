@@ -40,6 +40,11 @@ final class SimulatedSettings implements SettingsControl {
     }
 
     @Override
+    public Result probe(String address, TemporarySetting setting) {
+        return result == Result.RELOADED ? Result.POSSIBLE : result;
+    }
+
+    @Override
     public void removeWarmup(String address) {
         withoutWarmup.add(address);
     }

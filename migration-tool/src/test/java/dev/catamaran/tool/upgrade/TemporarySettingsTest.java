@@ -10,6 +10,7 @@ import dev.catamaran.tool.upgrade.Driver.Outcome;
 import dev.catamaran.tool.upgrade.Driver.Result;
 import dev.catamaran.tool.upgrade.settings.SettingsControl;
 import dev.catamaran.tool.upgrade.settings.TemporarySetting;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -115,6 +116,36 @@ class TemporarySettingsTest {
                         "warning: " + SimulatedRestarts.EDITED + " was offline");
         assertThat(run.upgrade().outcome()).isEqualTo(Outcome.FAILED);
         assertThat(cluster.commands).noneMatch(command -> command.startsWith("stop-"));
+        run.restoreEdits = true;
+        assertRestored(run.upgrade(), Outcome.UPGRADED, "2.5.1");
+    }
+
+    @Test
+    void theCheckSaysWhichSettingsCannotBeChanged() {
+        cluster.settings.result = SettingsControl.Result.NOT_WRITABLE;
+        run.until = Optional.of("preflight");
+        run.upgrade();
+        assertThat(String.join("\n", run.output))
+                .containsSubsequence(
+                        "What callers will notice:",
+                        "The driver cannot rely on nacos.core.member.fail-access-cnt=0",
+                        "Plan: ");
+    }
+
+    @Test
+    void acceptedInstancesStayAcceptedWhenTheStepStopsForLostEdits() {
+        cluster.hook =
+                what -> {
+                    if (what.startsWith("after start-new")) {
+                        cluster.hook = later -> {};
+                        cluster.ephemeral.removeAll(List.of("app-1", "app-2", "app-3"));
+                        cluster.restarts.offline = false;
+                    }
+                };
+        assertThat(run.upgrade().message()).contains("--accept-missing");
+        run.acceptMissing = true;
+        assertThat(run.upgrade().message()).contains("--restore-edits");
+        run.acceptMissing = false;
         run.restoreEdits = true;
         assertRestored(run.upgrade(), Outcome.UPGRADED, "2.5.1");
     }

@@ -12,13 +12,29 @@ record HostSettings(Function<String, RemoteHost> hosts) implements SettingsContr
     @Override
     public Result set(String address, TemporarySetting setting, boolean on)
             throws IOException, InterruptedException {
+        return setLive(
+                address,
+                setting,
+                Integer.toString(on ? setting.value : setting.defaultValue),
+                on ? setting.lease.toSeconds() : 0);
+    }
+
+    @Override
+    public Result probe(String address, TemporarySetting setting)
+            throws IOException, InterruptedException {
+        return setLive(address, setting, "probe", 0);
+    }
+
+    private Result setLive(
+            String address, TemporarySetting setting, String value, long leaseSeconds)
+            throws IOException, InterruptedException {
         String output =
                 run(
                         address,
                         "set-live",
                         setting.key,
-                        Integer.toString(on ? setting.value : setting.defaultValue),
-                        Long.toString(on ? setting.lease.toSeconds() : 0),
+                        value,
+                        Long.toString(leaseSeconds),
                         Integer.toString(setting.defaultValue));
         try {
             return Result.valueOf(Facts.parse(output).text("result"));

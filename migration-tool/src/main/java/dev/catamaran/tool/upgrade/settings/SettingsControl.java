@@ -11,6 +11,8 @@ public interface SettingsControl {
     /** How a change has ended. */
     enum Result {
         RELOADED(""),
+        /** Nothing was changed, and nothing stands in the way of a change. */
+        POSSIBLE(""),
         /** Nacos 1.x logs no reload, and nor does a server with another log level or folder. */
         UNCONFIRMED("logs/nacos.log shows no reload"),
         NOT_RUNNING("no Nacos runs in the home"),
@@ -33,6 +35,12 @@ public interface SettingsControl {
      */
     Result set(String address, TemporarySetting setting, boolean on)
             throws IOException, InterruptedException;
+
+    /** Whether {@link #set} could change this setting. It changes nothing. */
+    default Result probe(String address, TemporarySetting setting)
+            throws IOException, InterruptedException {
+        return Result.UNSUPPORTED;
+    }
 
     /** Takes the warm-up that the upgrade has turned on out of the operator's own file. */
     default void removeWarmup(String address) throws IOException, InterruptedException {}

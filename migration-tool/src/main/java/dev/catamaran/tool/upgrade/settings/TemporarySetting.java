@@ -10,7 +10,7 @@ public enum TemporarySetting {
             0,
             3,
             Duration.ofSeconds(50),
-            "HTTP writes may fail for some seconds after a stop"),
+            "HTTP writes wait or fail some seconds longer at a stop"),
     /** Keeps Nacos 2.1.2 and 2.2 from expiring their replicas of live gRPC clients. */
     CLIENT_EXPIRY(
             "nacos.naming.client.expired.time",

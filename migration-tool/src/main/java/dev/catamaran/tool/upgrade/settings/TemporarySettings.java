@@ -5,7 +5,9 @@ import dev.catamaran.tool.upgrade.plan.ClusterState;
 import dev.catamaran.tool.upgrade.plan.NodeState;
 import dev.catamaran.tool.upgrade.settings.SettingsControl.Result;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -18,6 +20,8 @@ public final class TemporarySettings {
 
     /** Begins this class's entries in the journal. */
     public static final String PREFIX = "setting ";
+
+    private static final String ANY_SERVER = "any server";
 
     /** The job's durable list of what it must restore. */
     public interface Journal {
@@ -56,22 +60,56 @@ public final class TemporarySettings {
     public void raiseExpiryTimes(ClusterState cluster, String target)
             throws IOException, InterruptedException {
         for (NodeState node : cluster.nodes()) {
-            boolean expiresReplicas =
-                    node.release().filter(NacosReleases::keepsFirstClientRevision).isPresent();
-            if (expiresReplicas || node.runsBefore(target)) {
-                apply(TemporarySetting.EDIT_EXPIRY, node);
-            }
-            if (expiresReplicas) {
-                apply(TemporarySetting.CLIENT_EXPIRY, node);
+            for (TemporarySetting setting : expiryTimesOf(node, target)) {
+                apply(setting, node);
             }
         }
+    }
+
+    private static List<TemporarySetting> expiryTimesOf(NodeState node, String target) {
+        if (node.release().filter(NacosReleases::keepsFirstClientRevision).isPresent()) {
+            return List.of(TemporarySetting.EDIT_EXPIRY, TemporarySetting.CLIENT_EXPIRY);
+        }
+        return node.runsBefore(target) ? List.of(TemporarySetting.EDIT_EXPIRY) : List.of();
+    }
+
+    private static boolean rereadsFailureThreshold(NodeState node) {
+        return node.runsAtLeast("1.4.1");
+    }
+
+    /** The check's notes on the settings that an upgrade of this cluster could not change. */
+    public static List<String> describeObstacles(
+            SettingsControl control, ClusterState cluster, String target)
+            throws InterruptedException {
+        Set<String> obstacles = new LinkedHashSet<>();
+        for (NodeState node : cluster.nodes()) {
+            List<TemporarySetting> needed =
+                    new ArrayList<>(
+                            node.runsNacos2OrLater() ? expiryTimesOf(node, target) : List.of());
+            if (rereadsFailureThreshold(node)) {
+                needed.add(TemporarySetting.FAILURE_THRESHOLD);
+            }
+            String where = control.equals(SettingsControl.NONE) ? ANY_SERVER : node.address();
+            for (TemporarySetting setting : needed) {
+                String reason;
+                try {
+                    reason = control.probe(node.address(), setting).reason;
+                } catch (IOException e) {
+                    reason = String.valueOf(e.getMessage());
+                }
+                if (!reason.isEmpty()) {
+                    obstacles.add("The " + cost(setting, where, reason) + ".");
+                }
+            }
+        }
+        return List.copyOf(obstacles);
     }
 
     /** Has the Nacos peers of a server that is about to stop count it as down at once. */
     public void lowerFailureThreshold(ClusterState cluster, String stopping)
             throws IOException, InterruptedException {
         for (NodeState peer : cluster.nodes()) {
-            if (!peer.address().equals(stopping) && peer.runsAtLeast("1.4.1")) {
+            if (!peer.address().equals(stopping) && rereadsFailureThreshold(peer)) {
                 // an earlier lease may have run out
                 tried.remove(entry(TemporarySetting.FAILURE_THRESHOLD, peer.address()));
                 apply(TemporarySetting.FAILURE_THRESHOLD, peer);
@@ -86,7 +124,7 @@ public final class TemporarySettings {
             return;
         }
         if (control.equals(SettingsControl.NONE)) {
-            noteCost(setting, "any server", Result.UNSUPPORTED.reason);
+            noteCost(setting, ANY_SERVER, Result.UNSUPPORTED.reason);
             return;
         }
         boolean wasListed = journal.toRestore().contains(entry);
@@ -109,10 +147,13 @@ public final class TemporarySettings {
         }
     }
 
+    private static String cost(TemporarySetting setting, String where, String reason) {
+        return "driver cannot rely on %s=%d at %s (%s), so %s"
+                .formatted(setting.key, setting.value, where, reason, setting.costWithout);
+    }
+
     private void noteCost(TemporarySetting setting, String where, String reason) {
-        String note =
-                "  note: the driver cannot rely on %s=%d at %s (%s), so %s"
-                        .formatted(setting.key, setting.value, where, reason, setting.costWithout);
+        String note = "  note: the " + cost(setting, where, reason);
         if (notes.add(note)) {
             log.accept(note);
         }

@@ -4,6 +4,7 @@
 # shellcheck shell=bash disable=SC2154,SC2016
 
 # set_live KEY VALUE LEASE-SECONDS DEFAULT: prints result= and a name of SettingsControl.Result.
+# The value "probe" only tells whether the key could be set.
 set_live() {
     local folder pid
     for folder in "$home" "$nacos2" $(as_user find "$dir" -maxdepth 1 -name 'nacos-[0-9]*' 2>/dev/null); do
@@ -32,6 +33,7 @@ change_live() {
         echo result=SET_BY_OPERATOR
         return
     fi
+    [ "$3" != probe ] || { echo result=POSSIBLE; return; }
     # the pattern does not match grep's own arguments
     earlier=$(grep -lszx "[c]${timer#c}" /proc/[0-9]*/cmdline | cut -d/ -f3)
     if (($4 > 0)); then

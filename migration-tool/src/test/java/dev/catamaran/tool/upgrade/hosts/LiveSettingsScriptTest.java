@@ -93,6 +93,13 @@ class LiveSettingsScriptTest {
     }
 
     @Test
+    void aProbeChangesNothing() throws Exception {
+        assertThat(run("set-live a.b-c probe 0 3")).isEqualTo("POSSIBLE");
+        assertThat(run("set-live own probe 0 3")).isEqualTo("SET_BY_OPERATOR");
+        assertFileIs(OWN);
+    }
+
+    @Test
     void theOperatorsOwnValuesAndLinkedFilesAreLeftAlone() throws Exception {
         for (String key : new String[] {"own", "option", "a.vari-able"}) {
             assertThat(run("set-live " + key + " 0 0 3")).as(key).isEqualTo("SET_BY_OPERATOR");
