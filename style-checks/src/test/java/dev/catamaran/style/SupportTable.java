@@ -11,8 +11,7 @@ import java.util.Map;
 final class SupportTable {
 
     /** Where several scenarios share a cell, the earliest of these verdicts is shown. */
-    private static final List<String> VERDICTS =
-            List.of("**failed**", "passed", "ran in 0.3.0", "simulated");
+    private static final List<String> VERDICTS = List.of("**failed**", "passed", "simulated");
 
     private static final String HEADER =
             """

@@ -40,7 +40,7 @@ class SupportTableTest {
 
     @Test
     void aRollbackAlsoCountsAsAnUpgrade() {
-        assertThat(render("| `a` | | ran in 0.3.0 |", "| `c` | | passed |"))
+        assertThat(render("| `c` | | passed |"))
                 .endsWith("| `docker` | rolling | passed | simulated | passed |  |\n");
     }
 
