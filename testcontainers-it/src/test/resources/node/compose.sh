@@ -16,6 +16,8 @@ copy_example() {
         /^    build:/,/dockerfile:/d; s|\"mysqladmin\".*|\"true\" ]|; /^  prometheus:/,\$d; s|\"3306:3306\"|\"127.0.0.1::3306\"|
         s|^( *)- ../env/nacos-.*|&\n\1- ../env/nacos.env|
         s|^( *)container_name: nacos-standalone.*|&\n\1env_file: ../env/nacos.env|" "$file"
+    # Nacos 1.4.3 does not start under a host name without a dot, such as the container's ID
+    [ "$from" != 1.4.3 ] || sed -Ei 's|^( *)container_name: nacos-standalone.*|&\n\1hostname: nacos.test|' "$file"
     # a changed variable gives a new container, so the manual asks for a volume
     ! has restart || sed -Ei 's|^( *)- ./cluster-logs/(nacos.):.*|&\n\1- ./data/\2:/home/nacos/data|' "$file"
     if reads_custom_properties && grep -q custom.properties "$file"; then

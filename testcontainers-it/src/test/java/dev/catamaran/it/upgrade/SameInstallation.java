@@ -80,7 +80,28 @@ final class SameInstallation {
         run.hosts.on(1, RESTART);
         awaitContent(content);
         run.assertRelease(release);
-        run.softly.assertThat(onAll(SET_UP)).as("the set-up").containsExactlyElementsOf(before);
+        run.softly
+                .assertThat(onAll(SET_UP))
+                .as("the set-up")
+                .containsExactlyElementsOf(expectedSetUp());
+    }
+
+    /** A file to which the driver has added a secret loses its access for others. */
+    private List<String> expectedSetUp() throws IOException {
+        String marked =
+                String.join(
+                        "\n",
+                        onAll(
+                                "grep -m1 '^# catamaran: a secret was added'"
+                                        + " /opt/nacos/conf/application.properties || true"));
+        return before.stream()
+                .map(
+                        line ->
+                                marked.contains(line.substring(0, line.indexOf(':') + 1))
+                                        ? line.replaceFirst(
+                                                "(\\.properties \\w+ \\d\\d)\\d$", "$10")
+                                        : line)
+                .toList();
     }
 
     /** What each server serves of the configs and of one persistent service, and its users. */
