@@ -126,7 +126,7 @@ public final class KubernetesPlatform implements ServerControl {
     }
 
     private PodRestart restart() throws IOException {
-        return new PodRestart(api(), waiter(), target, file.addresses());
+        return new PodRestart(api(), waiter(), target, file.addresses(), log);
     }
 
     private PodSwap swap() throws IOException, InterruptedException {
@@ -250,7 +250,7 @@ public final class KubernetesPlatform implements ServerControl {
             case NACOS1, NACOS2 -> parts().pods().stop(pod(request), true);
             case MEMBER -> parts().pods().stopMember(pod(request));
             case OLD, NEW -> swap().stop(request, server);
-            case SAME -> restart().stop(pod(request));
+            case SAME -> restart().stop(pod(request), request.involvesNacos3());
             case COMPANION -> parts().helpers().stopCompanion();
         }
     }

@@ -187,7 +187,7 @@ final class PodControl {
      * forwarded to the vanished address. The limit is the time after which the kubelet may have
      * restarted the server.
      */
-    private static Duration refusalTime(int servers) {
+    static Duration refusalTime(int servers) {
         return Duration.ofSeconds(Math.min(40, 4 * 2 * (servers - 1) + 5));
     }
 

@@ -3,9 +3,15 @@ package dev.catamaran.tool.upgrade.kubernetes;
 import dev.catamaran.tool.upgrade.file.Kubernetes;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** Restarts a server by deleting its pod, which returns with the StatefulSet's current template. */
-record PodRestart(ApiClient api, Waiter waiter, Kubernetes target, List<String> addresses) {
+record PodRestart(
+        ApiClient api,
+        Waiter waiter,
+        Kubernetes target,
+        List<String> addresses,
+        Consumer<String> log) {
 
     /** Nacos closes its ports and its raft at once, and then waits for idle threads. */
     private static final int STOP_SECONDS = 3;
@@ -14,15 +20,18 @@ record PodRestart(ApiClient api, Waiter waiter, Kubernetes target, List<String> 
         return new Workload(api.get(Kind.of(target), target.workload()), target.container());
     }
 
-    void stop(String name) throws IOException, InterruptedException {
+    void stop(String name, boolean runsNacos3) throws IOException, InterruptedException {
         Pod old = waiter.forPod(name, pod -> !pod.isDeleted());
         String image = Json.text(workload().nacos(), "/image");
-        if (!image.equals(old.image(target.container()))) {
+        if (!image.equals(old.image(target.container()).replace(InPlaceStop.SUFFIX, ""))) {
             throw new IOException(
                     "the StatefulSet names the image %s, which is not the one that runs. Name the running one, or use catamaran upgrade"
                             .formatted(image));
         }
         signalPeerFinders(name, "STOP");
+        if (runsNacos3) {
+            new InPlaceStop(api, waiter, addresses.size(), log).stop(old, target.container());
+        }
         api.delete(old, STOP_SECONDS);
         waiter.forPod(name, pod -> !pod.uid().equals(old.uid()));
     }

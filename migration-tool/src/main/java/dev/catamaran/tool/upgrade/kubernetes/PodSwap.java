@@ -81,6 +81,12 @@ record PodSwap(
                 && data.losesData(pod)) {
             data.stopAndSaveChanges(pod, set.waiter().ticker(), log);
         }
+        Pod old = set.waiter().forPod(pod, one -> !one.isDeleted());
+        if (request.involvesNacos3() && !next.made(old) && !idle().made(old)) {
+            OperatorWorkload.protectRaftData(set.api(), old, templates().workload());
+            new InPlaceStop(set.api(), set.waiter(), templates().addresses().size(), log)
+                    .stop(old, templates().workload().container());
+        }
         replace(pod, keepsData() ? idle() : next);
     }
 
@@ -118,7 +124,8 @@ record PodSwap(
     private void replace(String name, Template template) throws IOException, InterruptedException {
         while (true) {
             Pod pod = set.waiter().forPod(name, one -> !one.isDeleted());
-            if (template.made(pod)) {
+            if (template.made(pod)
+                    && !InPlaceStop.hasStopped(pod, templates().workload().container())) {
                 return;
             }
             OperatorWorkload.protectRaftData(set.api(), pod, templates().workload());

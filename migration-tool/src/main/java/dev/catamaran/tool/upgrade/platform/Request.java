@@ -23,6 +23,10 @@ public record Request(CommandName command, String address, String from, String t
      * Whether a release of this request has a console, whose failure leaves the process running.
      */
     public boolean mayStartHalf() {
+        return involvesNacos3();
+    }
+
+    public boolean involvesNacos3() {
         return NacosReleases.is(from, NacosReleases::isNacos3)
                 || NacosReleases.is(to, NacosReleases::isNacos3);
     }

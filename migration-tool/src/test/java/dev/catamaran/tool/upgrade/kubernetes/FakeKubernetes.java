@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.type;
 
 import com.alibaba.nacos.consistency.entity.Response;
+import dev.catamaran.tool.upgrade.Setup;
 import dev.catamaran.tool.upgrade.container.FakeImages;
 import dev.catamaran.tool.upgrade.container.FakeVolume;
 import dev.catamaran.tool.upgrade.file.Kubernetes;
@@ -242,6 +243,12 @@ final class FakeKubernetes extends ApiClient {
         }
         if (type.startsWith("json-patch")) {
             Json.parse(body).forEach(operation -> patch(object, operation));
+            if (key.startsWith("pods/") && InPlaceStop.hasStopped(new Pod(object), "server")) {
+                ((ObjectNode) Json.named(object.at("/status/containerStatuses"), "server"))
+                        .putObject("state")
+                        .putObject("waiting")
+                        .put("reason", "InvalidImageName");
+            }
         } else if (applies && key.startsWith("pods/")) {
             start(Json.name(object), Json.name(object), object);
         } else if (applies) {
@@ -250,10 +257,27 @@ final class FakeKubernetes extends ApiClient {
             objects.remove(key);
         } else if (Json.text(Json.parse(body), "/preconditions/uid")
                 .equals(new Pod(object).uid())) {
+            requireNoForwardWouldHang(podKey(Json.name(object)));
             removePod(podKey(Json.name(object)));
         }
         reconcile();
         return Optional.of(object);
+    }
+
+    /**
+     * Nacos 3.x waits without a timeout for a peer whose address vanishes while it counts as up.
+     */
+    private void requireNoForwardWouldHang(String deleted) {
+        List<String> servers = addresses.stream().map(Kubernetes::pod).toList();
+        if (servers.contains(deleted) && isReady(addresses.get(servers.indexOf(deleted)))) {
+            assertThat(
+                            servers.stream()
+                                    .filter(peer -> !peer.equals(deleted))
+                                    .flatMap(peer -> pods.get(peer).server().stream())
+                                    .map(Setup.Server::release))
+                    .as("the peers of the running server %s", deleted)
+                    .noneMatch(release -> release.startsWith("3."));
+        }
     }
 
     private static void patch(ObjectNode object, JsonNode operation) {

@@ -51,7 +51,10 @@ final class FakePod {
                                 one.has("command")
                                         ? one.path("command").path(4).asString("").equals(choice)
                                         : Json.text(one, "/image").startsWith("nacos:"))
-                .filter(one -> !terminated)
+                .filter(
+                        one ->
+                                !terminated
+                                        && !Json.text(one, "/image").endsWith(InPlaceStop.SUFFIX))
                 .findFirst()
                 .map(
                         one ->
