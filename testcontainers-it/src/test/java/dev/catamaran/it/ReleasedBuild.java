@@ -57,9 +57,10 @@ public enum ReleasedBuild {
 
     private void build(Path checkout) throws IOException, InterruptedException {
         Path log = checkout.resolveSibling("released-" + commit + ".log");
-        Path zip = checkout.resolveSibling("released-" + commit + ".zip");
+        // a tar file keeps the modes of the scripts, which the release's image needs
+        Path tar = checkout.resolveSibling("released-" + commit + ".tar");
         try {
-            run(Distribution.here().root(), log, "git", "archive", "--output=" + zip, commit);
+            run(Distribution.here().root(), log, "git", "archive", "--output=" + tar, commit);
         } catch (IOException e) {
             String reason =
                     "git cannot read commit %s; run git fetch --unshallow or set -D%s: %s"
@@ -67,7 +68,7 @@ public enum ReleasedBuild {
             System.err.println("NOT RUN, " + reason);
             Assumptions.abort(reason);
         }
-        GoldenHomes.unpack(zip, checkout);
+        run(checkout, log, "tar", "-xf", tar.toString());
         // not maven.test.skip: the harness depends on the test jar of legacy-raft
         String maven = System.getProperty("catamaran.maven", "mvn");
         run(checkout, log, maven, "-B", "-q", "-DskipTests", "-Dspotless.check.skip", "package");
