@@ -8,20 +8,25 @@ import dev.catamaran.it.raft.OurCluster;
 import dev.catamaran.it.report.Witness;
 import dev.catamaran.it.server.CatamaranServer;
 import dev.catamaran.it.server.ClusterPlan;
+import dev.catamaran.it.server.NacosApi;
 import dev.catamaran.it.server.NacosServer;
 import dev.catamaran.it.server.RealServers;
 import dev.catamaran.it.server.ServerCluster;
 import dev.catamaran.it.server.ServerKind;
 import dev.catamaran.it.server.ServerNode;
+import dev.catamaran.it.writers.Digests;
 import dev.catamaran.it.writers.Writers;
+import dev.catamaran.judgement.Phase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import org.springframework.util.FileSystemUtils;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Plays one plan, while clients write, and judges after each step. */
 final class RollRun implements AutoCloseable {
@@ -58,6 +63,7 @@ final class RollRun implements AutoCloseable {
     private void play(Path folder) throws Exception {
         try (Writers writers = begin(folder)) {
             writers.judge("the beginning of " + plan.text());
+            Phase phase = Phase.LEGACY;
             for (RollStep step : plan.steps()) {
                 System.out.printf("%tT %s%n", System.currentTimeMillis(), step.line());
                 if (plan.route() == Route.UP_FROM_14
@@ -73,10 +79,39 @@ final class RollRun implements AutoCloseable {
                     take(step);
                 }
                 writers.judge("\"" + step.line() + "\" of " + plan.text());
-                if (step instanceof RollStep.Move || (!plan.route().isFrom1x() && reals() == 0)) {
+                if (step instanceof RollStep.Move move) {
+                    if (phase == Phase.LEGACY) {
+                        writers.holding(
+                                () ->
+                                        Digests.assertEqual(
+                                                cluster.addresses(), this::confirmDeletes));
+                    } else {
+                        writers.compareDigests(cluster.addresses());
+                    }
+                    phase = move.to();
+                } else if (!plan.route().isFrom1x() && reals() == 0) {
                     writers.compareDigests(cluster.addresses());
                 }
             }
+        }
+    }
+
+    /**
+     * Nothing is mirrored in LEGACY, so the JRaft stack keeps what an earlier mirror or the double
+     * write of Nacos 2.0 left there. If the writers have since deleted over 20 % of that, the
+     * mirror waits for an operator. The judgement before this has shown that the primary lost
+     * nothing.
+     */
+    private void confirmDeletes() throws IOException {
+        NacosApi api = cluster.node(0).api();
+        String status = api.get("/catamaran/v1/status", Map.of()).text();
+        int held = JsonMapper.shared().readTree(status).at("/mirror/quarantined").asInt(0);
+        if (held > 0) {
+            NacosApi.Reply reply =
+                    api.post(
+                            "/catamaran/v1/mirror/confirm-deletes",
+                            "{\"confirm\":true,\"held\":%d}".formatted(held));
+            System.out.printf("confirmed %d held deletes: %s%n", held, reply.text());
         }
     }
 

@@ -31,12 +31,20 @@ public final class Digests {
 
     /** Every store that the phase keeps up has the same digest on all members. Nobody may write. */
     public static void assertEqual(List<String> members) {
+        assertEqual(members, () -> {});
+    }
+
+    /** The same, with an action before each comparison. */
+    public static void assertEqual(List<String> members, Writers.Interlude beforeEach) {
         try (MemberApi api = new MemberApi()) {
             await("one digest on " + members)
                     .atMost(SETTLED)
                     .ignoreExceptions()
                     .untilAsserted(
-                            () -> assertThat(of(api, members)).hasSize(1).doesNotContain(""));
+                            () -> {
+                                beforeEach.run();
+                                assertThat(of(api, members)).hasSize(1).doesNotContain("");
+                            });
         }
     }
 
