@@ -94,7 +94,7 @@ final class Checkpoint {
             throw unequal.get();
         }
         long fatal = found.stream().filter(finding -> finding.kind().fatal()).count();
-        return "%d records judged in %d views: %d wrong; %d of the homes: %d wrong"
+        return "%d written records judged in %d views: %d wrong; %d initial records: %d wrong"
                 .formatted(
                         load.records().size(),
                         views.size(),

@@ -4,6 +4,7 @@ import dev.catamaran.tool.rehearse.applications.ApplicationFinding;
 import dev.catamaran.tool.rehearse.applications.ApplicationReport;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The report for people at a terminal. */
@@ -121,9 +122,19 @@ public final class TextReport {
                                 applications.missed(),
                                 applications.stale()));
         if (!applications.allowances().isEmpty()) {
-            line(text, "allowances  instances that needed each: " + applications.allowances());
+            line(text, "allowances  instances that needed each: " + counts(applications));
         }
         found(text, applications.findings().stream().map(ApplicationFinding::text).toList());
+    }
+
+    private static String counts(ApplicationReport applications) {
+        return applications.allowances().entrySet().stream()
+                .map(
+                        count ->
+                                count.getKey().name().toLowerCase(Locale.ROOT).replace('_', ' ')
+                                        + " "
+                                        + count.getValue())
+                .collect(Collectors.joining(", "));
     }
 
     private static void found(StringBuilder text, List<String> all) {

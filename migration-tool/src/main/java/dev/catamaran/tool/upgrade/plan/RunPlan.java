@@ -49,7 +49,7 @@ public record RunPlan(UpgradeFile file, List<Step> steps, boolean restarted) {
     /** The lines with which a rollback begins. The release is empty if it is unknown. */
     public List<String> rollbackLines(String release) {
         return List.of(
-                "Plan: roll back to %s, in the steps %s"
+                "Plan: roll back to %s (steps: %s)"
                         .formatted(
                                 release.isEmpty() ? "the earlier release" : "Nacos " + release,
                                 steps.stream().map(Step::name).collect(Collectors.joining(", "))),

@@ -77,7 +77,7 @@ class ReportFormsTest {
                         phantom 0; late effects 0
                         ephemeral   230 instances, of which 10 stopped and 20 died; \
                         missed 0, stale 0
-                        allowances  instances that needed each: {CONSUMER_POLL=4}
+                        allowances  instances that needed each: consumer poll 4
 
                         PASSED: all is there
                         """);
