@@ -8,6 +8,7 @@ import dev.catamaran.tool.rebuild.RebuildPlan;
 import dev.catamaran.tool.rebuild.StartOrder;
 import dev.catamaran.tool.rebuild.disk.GroupWork;
 import dev.catamaran.tool.rebuild.disk.JRaftWork;
+import dev.catamaran.tool.rebuild.disk.ManualChanges;
 import dev.catamaran.tool.rebuild.disk.Placed;
 import dev.catamaran.tool.rebuild.disk.Placement;
 import dev.catamaran.tool.rebuild.disk.PlanFile;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
 
 /** A plan is to be carried out over homes of this machine. */
 final class ApplyOrder implements HomeOrder {
@@ -121,11 +123,25 @@ final class ApplyOrder implements HomeOrder {
     }
 
     private int told(
-            Replies replies, List<String> done, Placement placement, List<Finding> findings) {
+            Replies replies, List<String> done, Placement placement, List<Finding> findings)
+            throws IOException {
         List<String> lines = new ArrayList<>(done);
-        int elsewhere = plan.targets().size() - placement.placed().size();
-        if (elsewhere > 0) {
-            lines.add(elsewhere + " homes of the plan are elsewhere: apply it there too.");
+        List<RebuildPlan.Target> others = new ArrayList<>(plan.targets());
+        placement.placed().forEach(one -> others.remove(one.target()));
+        if (!others.isEmpty()) {
+            lines.add(
+                    "Other homes of the plan: %s. Apply it to each that is not rebuilt yet."
+                            .formatted(
+                                    others.stream()
+                                            .map(RebuildPlan.Target::home)
+                                            .collect(Collectors.joining(", "))));
+        }
+        for (Placed one : placement.placed()) {
+            for (Finding file : ManualChanges.pending(one.home())) {
+                lines.add(
+                        "Before you start a server, change by hand: %s (%s)"
+                                .formatted(file.where(), file.what()));
+            }
         }
         lines.addAll(StartOrder.of(plan.rebuildMode(), plan.addressMap()));
         return replies.done(lines, findings, Map.of("id", plan.id(), "plan", PlanFile.tree(plan)));

@@ -12,6 +12,7 @@ import dev.catamaran.tool.rebuild.RebuildMode;
 import dev.catamaran.tool.rebuild.RebuildPlan;
 import dev.catamaran.tool.rebuild.StartOrder;
 import dev.catamaran.tool.rebuild.disk.GroupWork;
+import dev.catamaran.tool.rebuild.disk.ManualChanges;
 import dev.catamaran.tool.rebuild.disk.Placement;
 import dev.catamaran.tool.rebuild.disk.PlanFile;
 import java.io.IOException;
@@ -198,6 +199,7 @@ final class RebuildPlanCommand implements Callable<Integer> {
         if (Finding.anyRefuses(findings)) {
             return replies.refused(findings);
         }
+        findings.addAll(ManualChanges.planned(plan, inputs));
         List<String> lines = new ArrayList<>(RebuildTexts.of(plan));
         lines.addAll(StartOrder.of(request.mode(), request.map().map()));
         if (out == null || dryRun) {

@@ -1,6 +1,7 @@
 package dev.catamaran.tool.command.home;
 
 import dev.catamaran.tool.model.Finding;
+import dev.catamaran.tool.rebuild.disk.ManualChanges;
 import dev.catamaran.tool.rebuild.disk.RebuildCheck;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -42,6 +43,7 @@ final class RebuildVerifyCommand implements Callable<Integer> {
                         for (Path home : homes) {
                             RebuildCheck check = RebuildCheck.of(home, work);
                             findings.addAll(check.findings());
+                            findings.addAll(ManualChanges.pending(home));
                             lines.addAll(check.lines());
                         }
                     } else {

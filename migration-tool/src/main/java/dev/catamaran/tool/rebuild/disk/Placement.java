@@ -160,16 +160,19 @@ public record Placement(List<Placed> placed, List<Finding> findings) {
      * @throws IOException if a size cannot be read
      */
     public static List<Finding> roomHere(RebuildPlan plan, List<Path> homes) throws IOException {
+        return room(plan, among(plan, homes), Map.of());
+    }
+
+    /** The plan's targets whose homes are among these folders. */
+    static List<Placed> among(RebuildPlan plan, List<Path> homes) {
         Set<String> here =
                 homes.stream()
                         .map(home -> TypedPath.real(home).toString())
                         .collect(Collectors.toSet());
-        List<Placed> placed =
-                plan.targets().stream()
-                        .filter(target -> here.contains(target.home()))
-                        .map(target -> new Placed(target, Path.of(target.home())))
-                        .toList();
-        return room(plan, placed, Map.of());
+        return plan.targets().stream()
+                .filter(target -> here.contains(target.home()))
+                .map(target -> new Placed(target, Path.of(target.home())))
+                .toList();
     }
 
     /**
