@@ -8,7 +8,6 @@ import dev.catamaran.it.raft.OurCluster;
 import dev.catamaran.it.report.Witness;
 import dev.catamaran.it.server.CatamaranServer;
 import dev.catamaran.it.server.ClusterPlan;
-import dev.catamaran.it.server.NacosApi;
 import dev.catamaran.it.server.NacosServer;
 import dev.catamaran.it.server.RealServers;
 import dev.catamaran.it.server.ServerCluster;
@@ -23,10 +22,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 import org.springframework.util.FileSystemUtils;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Plays one plan, while clients write, and judges after each step. */
 final class RollRun implements AutoCloseable {
@@ -103,16 +100,7 @@ final class RollRun implements AutoCloseable {
      * nothing.
      */
     private void confirmDeletes() throws IOException {
-        NacosApi api = cluster.node(0).api();
-        String status = api.get("/catamaran/v1/status", Map.of()).text();
-        int held = JsonMapper.shared().readTree(status).at("/mirror/quarantined").asInt(0);
-        if (held > 0) {
-            NacosApi.Reply reply =
-                    api.post(
-                            "/catamaran/v1/mirror/confirm-deletes",
-                            "{\"confirm\":true,\"held\":%d}".formatted(held));
-            System.out.printf("confirmed %d held deletes: %s%n", held, reply.text());
-        }
+        HeldDeletes.confirmAny(cluster.node(0).api());
     }
 
     private Writers begin(Path folder) throws IOException {
