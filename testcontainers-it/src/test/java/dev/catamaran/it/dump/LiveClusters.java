@@ -11,6 +11,7 @@ import dev.catamaran.it.server.ServerNode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 
@@ -62,6 +63,9 @@ public final class LiveClusters {
     public static void assertSaysAfterStart(ServerNode node, RegistryDump expected)
             throws IOException {
         boolean real = !(node.kind() instanceof CatamaranServer);
+        if (node.kind() instanceof NacosServer nacos && nacos.version().startsWith("2.0.")) {
+            rebuildLists(node);
+        }
         assertSays(node, expected, difference -> real && isTakenForEphemeral(difference));
         List<String> left =
                 new LiveDump(node.api(), GoldenLoad.groups()).read().differencesTo(expected);
@@ -73,6 +77,15 @@ public final class LiveClusters {
                             + left.size()
                             + " instances of services with overrides");
         }
+    }
+
+    /**
+     * Nacos 2.0 may load its raft snapshot before anything listens for changes. The first read of a
+     * service then fills the cached list, and marks all its instances as ephemeral. A read of the
+     * upgrade metrics, which the tool's readiness check also makes, rebuilds every list.
+     */
+    private static void rebuildLists(ServerNode node) throws IOException {
+        assertThat(node.api().get("/v1/ns/upgrade/ops/metrics", Map.of()).isOk()).isTrue();
     }
 
     private static boolean isTakenForEphemeral(String difference) {
