@@ -28,6 +28,7 @@ class ReleaseCheckTest {
                 ;;
             *-Dtest=OneIT* | *-Dtest=ScenarioIT*)
                 echo '[INFO] Running OneIT'
+                echo "${TEST_MYSQL_HOME:-}" >../mysql-home
                 cat ../summary >target/release-check/compatibility.md
                 ;;
             esac
@@ -116,6 +117,19 @@ class ReleaseCheckTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"5.7.20,false", "8.0.33,true"})
+    void onlyMysql8IsPassedToTheTestsThatNeedIt(String version, boolean passed) throws Exception {
+        Path mysqld = Files.createDirectories(folder.resolve("mysql/bin")).resolve("mysqld");
+        Files.writeString(mysqld, "#!/bin/sh\necho mysqld Ver " + version + " for Linux\n");
+        assertThat(mysqld.toFile().setExecutable(true)).isTrue();
+
+        check("--only", "OneIT").succeeded();
+
+        assertThat(Files.readString(folder.resolve("mysql-home")).strip())
+                .isEqualTo(passed ? folder.toRealPath().resolve("mysql").toString() : "");
+    }
+
+    @ParameterizedTest
     @CsvSource({"--out,''", "--out,--dry-run", "--only,''", "--only,--dry-run"})
     void anOptionWithoutItsValueIsAnError(String option, String next) throws Exception {
         Output output = check(option, next);
@@ -129,6 +143,7 @@ class ReleaseCheckTest {
                 new ProcessBuilder("bash", "clone/release/check", option, value, "" + folder)
                         .directory(folder.toFile());
         command.environment().put("PATH", folder + File.pathSeparator + System.getenv("PATH"));
+        command.environment().remove("TEST_MYSQL_HOME");
         return Output.of(command);
     }
 }
