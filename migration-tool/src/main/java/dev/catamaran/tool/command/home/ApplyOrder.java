@@ -138,6 +138,10 @@ final class ApplyOrder implements HomeOrder {
         }
         for (Placed one : placement.placed()) {
             for (Finding file : ManualChanges.pending(one.home())) {
+                // only a first apply has warned of it already
+                if (findings.stream().noneMatch(it -> it.where().equals(file.where()))) {
+                    findings.add(file);
+                }
                 lines.add(
                         "Before you start a server, change by hand: %s (%s)"
                                 .formatted(file.where(), file.what()));

@@ -6,6 +6,7 @@ import dev.catamaran.tool.home.TypedPath;
 import dev.catamaran.tool.model.Finding;
 import dev.catamaran.tool.rebuild.RebuildPlan;
 import dev.catamaran.tool.rebuild.disk.GroupWork;
+import dev.catamaran.tool.rebuild.disk.ManualChanges;
 import dev.catamaran.tool.rebuild.disk.Placed;
 import dev.catamaran.tool.rebuild.disk.Placement;
 import java.io.IOException;
@@ -104,6 +105,7 @@ final class RebuildApplyCommand implements Callable<Integer> {
         if (Finding.anyRefuses(findings)) {
             return replies.refused(findings);
         }
+        findings.addAll(ManualChanges.plannedIn(read, placement.placed()));
         List<String> lines = new ArrayList<>(RebuildTexts.of(read));
         lines.add("Nothing was changed (--dry-run).");
         return replies.done(lines, findings);

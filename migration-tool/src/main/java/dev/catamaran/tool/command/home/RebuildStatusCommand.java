@@ -5,6 +5,7 @@ import dev.catamaran.tool.command.common.Replies;
 import dev.catamaran.tool.home.HomeLayout;
 import dev.catamaran.tool.model.Finding;
 import dev.catamaran.tool.rebuild.disk.HomeStatus;
+import dev.catamaran.tool.rebuild.disk.ManualChanges;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -47,14 +48,20 @@ final class RebuildStatusCommand implements Callable<Integer> {
         }
         List<HomeStatus> all = new ArrayList<>();
         List<String> lines = new ArrayList<>();
+        List<Finding> findings = new ArrayList<>();
         try {
             for (Path home : homes) {
-                all.add(HomeStatus.of(HomeLayout.of(home)));
+                HomeStatus status = HomeStatus.of(HomeLayout.of(home));
+                all.add(status);
+                if (status.settled()) {
+                    findings.addAll(ManualChanges.pending(home));
+                }
             }
         } catch (IOException e) {
             return replies.failed(Failures.text(e), lines);
         }
         List<Finding> half = HomeStatus.halfDone(all);
+        findings.addAll(half);
         for (HomeStatus status : all) {
             lines.add(status.home() + ": " + status.live());
             lines.add("    " + status.what());
@@ -69,7 +76,7 @@ final class RebuildStatusCommand implements Callable<Integer> {
         }
         Map<String, Object> more = Map.of("homes", all);
         return half.isEmpty() && all.stream().allMatch(HomeStatus::settled)
-                ? replies.done(lines, List.of(), more)
-                : replies.bad(lines, half, more);
+                ? replies.done(lines, findings, more)
+                : replies.bad(lines, findings, more);
     }
 }

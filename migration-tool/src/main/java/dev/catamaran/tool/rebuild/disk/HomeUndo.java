@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Gives a home the trees and files it had before, to the byte, as long as its groups have not moved
@@ -168,7 +169,8 @@ final class HomeUndo {
         }
         folder.write(journal.in(Journal.State.UNDONE));
         reached(Point.JOURNAL_UNDONE);
-        return left;
+        return Stream.concat(left.stream(), ManualChanges.toRevert(layout, journal).stream())
+                .toList();
     }
 
     private void reached(Point point) throws IOException {

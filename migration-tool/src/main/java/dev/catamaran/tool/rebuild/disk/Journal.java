@@ -4,11 +4,13 @@ import static java.util.Objects.requireNonNull;
 
 import dev.catamaran.tool.home.HomeLayout;
 import dev.catamaran.tool.jraftdisk.StoreFacts;
+import dev.catamaran.tool.rebuild.AddressMap;
 import dev.catamaran.tool.rebuild.GroupMark;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -110,6 +112,12 @@ record Journal(
             }
         }
         return still;
+    }
+
+    /** The map of this rebuild, read from the options that lead back. */
+    AddressMap addressMap() {
+        List<String> pairs = Stream.of(back.split(" ", -1)).filter(word -> word.contains("=")).toList();
+        return AddressMap.parse(pairs).map().inverse();
     }
 
     /** When it began. */

@@ -48,13 +48,11 @@ final class SmallFiles {
     }
 
     private final HomeLayout layout;
-    private final AddressMap map;
     private final List<Change> changes = new ArrayList<>();
     private final List<Finding> byHand = new ArrayList<>();
 
-    private SmallFiles(HomeLayout layout, AddressMap map) {
+    private SmallFiles(HomeLayout layout) {
         this.layout = layout;
-        this.map = map;
     }
 
     /**
@@ -65,7 +63,7 @@ final class SmallFiles {
      */
     static Found in(HomeLayout layout, AddressMap map, Optional<SortedSet<Member>> only)
             throws IOException {
-        SmallFiles files = new SmallFiles(layout, map);
+        SmallFiles files = new SmallFiles(layout);
         files.add(layout.clusterConf(), text -> ClusterConf.renamed(text, map::image, only));
         files.warnOfUnreadableMembers(layout.clusterConf());
         files.add(
@@ -77,7 +75,7 @@ final class SmallFiles {
         files.add(
                 layout.data().resolve("upgrade.state"),
                 text -> OwnFiles.renamedState(text, map).orElse(text));
-        files.properties(layout.home().resolve("conf").resolve("application.properties"));
+        OldAddressSettings.find(layout, OldAddressSettings.moved(map)).ifPresent(files.byHand::add);
         return new Found(files.changes, files.byHand);
     }
 
@@ -129,41 +127,6 @@ final class SmallFiles {
                         ? Path.of("data").resolve(layout.data().relativize(file))
                         : layout.home().relativize(file);
         return relative.toString().replace('\\', '/');
-    }
-
-    /** Settings can hold addresses in many keys and forms: they are shown, not changed. */
-    private void properties(Path file) throws IOException {
-        if (!Files.isRegularFile(file) || Files.size(file) > LARGEST) {
-            return;
-        }
-        String text = SavedText.decode(Files.readAllBytes(file));
-        List<String> lines =
-                text.lines()
-                        .map(SavedText::strip)
-                        .filter(line -> !line.startsWith("#"))
-                        .filter(
-                                line ->
-                                        map.images().entrySet().stream()
-                                                .filter(it -> !it.getKey().equals(it.getValue()))
-                                                .anyMatch(it -> names(line, it.getKey())))
-                        .map(line -> line.substring(0, Math.max(0, line.indexOf('='))).strip())
-                        .filter(key -> !key.isEmpty())
-                        .toList();
-        if (!lines.isEmpty()) {
-            byHand.add(
-                    Finding.warns(
-                            "settings-name-old-address",
-                            "the settings " + lines + " name an old address",
-                            file.toString(),
-                            "Change them by hand before you start the server."));
-        }
-    }
-
-    private static boolean names(String line, Member old) {
-        // settings hold an IPv6 address with or without its brackets
-        String host = java.util.regex.Pattern.quote(old.host().replaceAll("[\\[\\]]", ""));
-        String edge = old.isIpv6() ? "[\\w.:]" : "[\\w.]";
-        return line.matches("(?i).*(?<!" + edge + ")" + host + "(?!" + edge + ").*");
     }
 
     /**

@@ -1,7 +1,9 @@
 package dev.catamaran.tool.rebuild.disk;
 
 import dev.catamaran.tool.home.HomeLayout;
+import dev.catamaran.tool.model.Finding;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -73,7 +75,7 @@ final class StatusTexts {
 
     private HomeStatus stands(RebuildHistory.Past past) throws IOException {
         Journal journal = past.journal();
-        List<FileByHand> byHand = journal.stillByHand(layout);
+        List<Finding> byHand = ManualChanges.pending(layout, journal);
         if (!byHand.isEmpty()) {
             return settled(
                     journal.id(),
@@ -84,7 +86,11 @@ final class StatusTexts {
                             + journal.because()
                             + "), but for what could not be changed: "
                             + byHand.stream()
-                                    .map(it -> it.path() + ", " + it.what())
+                                    .map(
+                                            it ->
+                                                    layout.home().relativize(Path.of(it.where()))
+                                                            + ", "
+                                                            + it.what())
                                     .collect(Collectors.joining("; ")),
                     "Change that by hand, where it comes from, before you start the server.");
         }
