@@ -20,6 +20,7 @@ import org.apache.hc.core5.http.io.entity.StringEntity;
 import org.apache.hc.core5.http.message.BasicHeader;
 import org.apache.hc.core5.io.CloseMode;
 import org.apache.hc.core5.net.URIBuilder;
+import org.apache.hc.core5.util.TimeValue;
 import org.apache.hc.core5.util.Timeout;
 
 /**
@@ -59,6 +60,9 @@ public final class NacosApi implements AutoCloseable {
         }
     }
 
+    /** A member can restart within the default 2 s, and its old connections are then dead. */
+    private static final TimeValue RECHECK_AFTER = TimeValue.ofMilliseconds(500);
+
     private final String address;
     private final CloseableHttpClient http;
     private volatile Map<String, String> credentials = Map.of();
@@ -74,6 +78,7 @@ public final class NacosApi implements AutoCloseable {
                                                 ConnectionConfig.custom()
                                                         .setConnectTimeout(CONNECT_LIMIT)
                                                         .setSocketTimeout(ANSWER_LIMIT)
+                                                        .setValidateAfterInactivity(RECHECK_AFTER)
                                                         .build())
                                         .setMaxConnPerRoute(CONNECTIONS)
                                         .setMaxConnTotal(CONNECTIONS)
