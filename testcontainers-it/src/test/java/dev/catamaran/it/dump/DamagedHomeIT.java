@@ -90,12 +90,12 @@ class DamagedHomeIT {
 
             Damage.FLIPPED_BIT_IN_THE_SNAPSHOT.doTo(node.home());
             node.start();
-            await("the damaged server to answer or end")
+            await("the damaged server to answer or give up")
                     .atMost(LIMIT)
                     .ignoreExceptions()
                     .until(
                             () ->
-                                    !node.isAlive()
+                                    hasGivenUp(node)
                                             || node.api()
                                                     .get("/v1/ns/operator/metrics", Map.of())
                                                     .isOk());
@@ -108,6 +108,13 @@ class DamagedHomeIT {
             assertWholeOrRefused(softly, export, live, stored);
             softly.assertAll();
         }
+    }
+
+    /** The process of a Nacos server that failed to start does not always end. */
+    private static boolean hasGivenUp(ServerNode node) throws IOException {
+        return !node.isAlive()
+                || Files.readString(node.logs().resolve("console.log"))
+                        .contains("Nacos failed to start");
     }
 
     private void examine(SoftAssertions softly, Path home, RegistryDump stored) throws Exception {
