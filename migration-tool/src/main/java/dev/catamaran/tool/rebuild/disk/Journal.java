@@ -116,7 +116,8 @@ record Journal(
 
     /** The map of this rebuild, read from the options that lead back. */
     AddressMap addressMap() {
-        List<String> pairs = Stream.of(back.split(" ", -1)).filter(word -> word.contains("=")).toList();
+        List<String> pairs =
+                Stream.of(back.split(" ", -1)).filter(word -> word.contains("=")).toList();
         return AddressMap.parse(pairs).map().inverse();
     }
 
