@@ -272,7 +272,7 @@ public final class Driver {
                 observer.log()
                         .accept(
                                 "  Before the last server of 2.x stops: "
-                                        + PublicRoutes.balancerAdvice());
+                                        + PublicRoutes.balancerAdvice(step.to()));
             }
             if (step.needsConsent()
                     && job.mark(BEGAN).isEmpty()

@@ -36,7 +36,7 @@ import picocli.CommandLine.Spec;
             "  catamaran upgrade init --member 10.0.0.1:8848 --ssh ops \\",
             "      --to nacos-server-2.5.2.tar.gz",
             "  catamaran upgrade check upgrade.yaml",
-            "  catamaran upgrade upgrade.yaml --until soak",
+            "  catamaran upgrade upgrade.yaml --until prove",
             "  catamaran upgrade upgrade.yaml",
             "",
             "Exit codes: 0 done, or paused by --until; 1 a step failed or was undone;",

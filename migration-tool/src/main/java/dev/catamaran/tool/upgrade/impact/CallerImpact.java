@@ -71,7 +71,7 @@ public final class CallerImpact {
                     if (NacosReleases.renamesDefaultNamespace(
                             NacosReleases.version(from), NacosReleases.version(to))) {
                         notes.add(
-                                PublicRoutes.balancerAdvice()
+                                PublicRoutes.balancerAdvice(to)
                                         + " Change that before the first step.");
                     }
                 }

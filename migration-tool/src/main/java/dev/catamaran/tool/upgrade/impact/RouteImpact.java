@@ -32,7 +32,7 @@ record RouteImpact(String from, String to, Usage usage) {
                                                 REMOVED,
                                                 describe("does not serve", route, calls),
                                                 "have these callers use "
-                                                        + PublicRoutes.replacement(route)
+                                                        + PublicRoutes.replacement(route, to)
                                                         + CallerImpact.howToGoOn(calls, REMOVED)));
                             }
                         });

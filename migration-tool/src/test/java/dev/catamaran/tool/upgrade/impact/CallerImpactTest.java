@@ -222,6 +222,9 @@ class CallerImpactTest {
                 .singleElement()
                 .asString()
                 .contains("TCP check", "/v1/ns/operator/metrics");
+        assertThat(assess("2.5.2", "3.2.0").toString())
+                .contains("TCP check")
+                .doesNotContain("/v1/ns/operator/metrics");
     }
 
     @Test

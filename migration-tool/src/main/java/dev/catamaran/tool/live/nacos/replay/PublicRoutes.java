@@ -1,5 +1,6 @@
 package dev.catamaran.tool.live.nacos.replay;
 
+import dev.catamaran.tool.release.NacosReleases;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,11 +16,18 @@ public final class PublicRoutes {
     private PublicRoutes() {}
 
     /** No route of the console answers on both sides of a roll to 3.x. */
-    public static String balancerAdvice() {
+    public static String balancerAdvice(String target) {
         return "Nacos 3.x does not serve /v1/console/ or /v2/console/ at its main port. A load"
-                + " balancer that checks /v1/console/health/ must use a TCP check or "
-                + METRICS
-                + " instead, which needs no login from 1.4 on.";
+                + " balancer that checks /v1/console/health/ must use "
+                + healthCheck(target)
+                + ".";
+    }
+
+    /** A health check that works before and after an upgrade to this release. */
+    private static String healthCheck(String target) {
+        return NacosReleases.is(target, NacosReleases::servesHttpClients)
+                ? "a TCP check or " + METRICS + ", which needs no login from 1.4 on"
+                : "a TCP check";
     }
 
     /** Names a call's route as the release table does, such as {@code GET /path?show=all}. */
@@ -58,9 +66,9 @@ public final class PublicRoutes {
     }
 
     /** What a caller of a removed route should use. */
-    public static String replacement(String route) {
+    public static String replacement(String route, String target) {
         if (isHealthCheck(route)) {
-            return "a TCP check or " + METRICS + ", which needs no login from 1.4 on";
+            return healthCheck(target);
         } else if (route.contains("/console/namespace")) {
             return "/v3/admin/core/namespace (to list them, /v3/admin/core/namespace/list) after"
                     + " the upgrade";
