@@ -14,7 +14,8 @@ public enum ReleasedBuild {
     FIRST("afc42f01", "catamaran.it.released"),
     SECOND("6cde4387", "catamaran.it.released-6cde4387"),
     THIRD("0237179a", "catamaran.it.released-0237179a"),
-    FOURTH("6ca8d78d", "catamaran.it.released-6ca8d78d");
+    FOURTH("6ca8d78d", "catamaran.it.released-6ca8d78d"),
+    FIFTH("e0b2b272", "catamaran.it.released-e0b2b272");
 
     private static final long LIMIT_MINUTES = 30;
 

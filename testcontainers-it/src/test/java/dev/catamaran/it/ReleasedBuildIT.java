@@ -122,7 +122,9 @@ class ReleasedBuildIT {
         "THIRD, LEGACY",
         "THIRD, JRAFT",
         "FOURTH, LEGACY",
-        "FOURTH, JRAFT"
+        "FOURTH, JRAFT",
+        "FIFTH, LEGACY",
+        "FIFTH, JRAFT"
     })
     void everyGetRouteKeepsItsStatusFieldsAndMetrics(ReleasedBuild release, Home home)
             throws Exception {

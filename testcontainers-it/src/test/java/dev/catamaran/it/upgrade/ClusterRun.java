@@ -237,6 +237,10 @@ abstract class ClusterRun {
         if (settle().isPresent()) {
             driver.set("settle", settle().get());
         }
+        if (row.has("no-filter")) {
+            driver.set("packet-filter", "false");
+            driver.set("delay-writes", "");
+        }
         if (row.has("heavy")) {
             driver.set("allow-missing", "{ephemeral: 50%, persistent: 50%}");
         }
@@ -247,9 +251,13 @@ abstract class ClusterRun {
                 .filter(any -> !row.has("default-settle"));
     }
 
-    /** Lets the released driver run up to a step, and changes to this build. */
+    /** Lets the released driver run up to a step, or kills it, and changes to this build. */
     void pauseReleasedJob(String step) throws IOException {
-        driver.expect(0, "upgrade", FILE, "--until", step);
+        if (row.has("killed-in-0.4.0")) {
+            driver.killWhen(output -> output.contains("prepare-new"), "upgrade", FILE, "--yes");
+        } else {
+            driver.expect(0, "upgrade", FILE, "--until", step);
+        }
         use(Supplies.root());
     }
 
@@ -676,7 +684,7 @@ abstract class ClusterRun {
                 bytesRead += wholeLines;
             }
         }
-        return new Figures(List.copyOf(observations));
+        return new Figures(List.copyOf(observations), row.steadyInstances());
     }
 
     private boolean allInJraft(Figures figures) {

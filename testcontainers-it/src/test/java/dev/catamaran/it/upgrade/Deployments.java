@@ -33,6 +33,10 @@ final class Deployments {
     private final String protocol;
     private final List<NacosClient> clients;
     private final boolean crashes;
+
+    /** Whether all providers replace each other as the only instance of one service. */
+    private final boolean oneService;
+
     private final ExpectedInstances expected;
     private final Timeline timeline;
     private int count;
@@ -41,12 +45,13 @@ final class Deployments {
     Deployments(
             String protocol,
             List<NacosClient> clients,
-            boolean crashes,
+            Scenario row,
             ExpectedInstances expected,
             Timeline timeline) {
         this.protocol = protocol;
         this.clients = clients;
-        this.crashes = crashes;
+        this.crashes = row.has("heavy");
+        this.oneService = row.has("small");
         this.expected = expected;
         this.timeline = timeline;
     }
@@ -65,7 +70,7 @@ final class Deployments {
         Provider provider = provider(count++);
         List<String> errors = attempt(() -> register(provider));
         running.add(provider);
-        if (running.size() > (crashes ? AT_ONCE_WITH_CRASHES : AT_ONCE)) {
+        if (running.size() > (oneService ? 1 : crashes ? AT_ONCE_WITH_CRASHES : AT_ONCE)) {
             errors.addAll(end(running.remove(), background));
         }
         return new Observation(
@@ -86,7 +91,7 @@ final class Deployments {
             return new Provider(
                     inTurn(clients, number),
                     Optional.empty(),
-                    inTurn(services, number),
+                    inTurn(services, oneService ? 0 : number),
                     ip,
                     Ending.DEREGISTERED);
         }

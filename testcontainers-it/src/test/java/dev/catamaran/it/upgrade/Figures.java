@@ -15,19 +15,23 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The figures of a {@link ClusterRun}, computed from its observations alone. */
-record Figures(List<Observation> observations) {
+record Figures(List<Observation> observations, int steadyInstances) {
 
     private static final Pattern STALE_VALUE = Pattern.compile("200 (\\d+)\\s+in place of (\\d+)");
 
     private static final int EXAMPLES = 8;
 
+    Figures(List<Observation> observations) {
+        this(observations, Workload.STEADY_INSTANCES);
+    }
+
     /** The figures of what began at this time or later. */
     Figures since(long time) {
-        return new Figures(where(one -> one.from() >= time));
+        return new Figures(where(one -> one.from() >= time), steadyInstances);
     }
 
     Figures before(long time) {
-        return new Figures(where(one -> one.from() < time));
+        return new Figures(where(one -> one.from() < time), steadyInstances);
     }
 
     /** An upper bound, since a deployment's two calls are timed together. */
@@ -89,7 +93,7 @@ record Figures(List<Observation> observations) {
     }
 
     double instanceSecondsMissingPer100(Kind samples) {
-        return instanceSecondsMissing(samples) * 100 / Workload.STEADY_INSTANCES;
+        return instanceSecondsMissing(samples) * 100 / steadyInstances;
     }
 
     /** The distinct instances or edits that observations of this kind found wrong. */
@@ -183,8 +187,8 @@ record Figures(List<Observation> observations) {
                                 + " saw at least %d of %d",
                         instanceSecondsMissing(),
                         instanceSecondsMissingPer100(),
-                        Workload.STEADY_INSTANCES - mostMissing,
-                        Workload.STEADY_INSTANCES));
+                        steadyInstances - mostMissing,
+                        steadyInstances));
         addExamples(lines, failed(Kind.CONSUMER_SAMPLE));
         if (!all(Kind.GRPC_SAMPLE).isEmpty()) {
             lines.add(

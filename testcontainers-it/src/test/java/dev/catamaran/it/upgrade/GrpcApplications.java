@@ -21,9 +21,6 @@ final class GrpcApplications {
     static final List<String> SERVICES =
             Workload.SERVICES.stream().map(name -> "grpc-" + name).toList();
 
-    /** A gRPC client has one instance in a service, so each provider is a client of its own. */
-    private static final int PROVIDERS = Workload.STEADY_INSTANCES / SERVICES.size();
-
     private final NacosClient consumer;
     private final Set<String> steady = new TreeSet<>();
     private final Map<String, List<NacosClient.Instance>> view = new ConcurrentHashMap<>();
@@ -32,6 +29,7 @@ final class GrpcApplications {
     GrpcApplications(
             Path folder,
             Map<String, String> login,
+            int providers,
             String config,
             Consumer<Optional<String>> onConfig,
             BiConsumer<String, String> onRegistered,
@@ -41,7 +39,8 @@ final class GrpcApplications {
         consumer =
                 NacosClient.connect(
                         Workload.CLIENT_2, Workload.ENDPOINTS, folder.resolve("grpc"), login);
-        for (int n = 1; n <= PROVIDERS; n++) {
+        // a gRPC client has one instance in a service, so each provider is a client of its own
+        for (int n = 1; n <= providers; n++) {
             NacosClient provider = newClient();
             for (String service : SERVICES) {
                 String ip = steadyIp(SERVICES.indexOf(service), n);

@@ -29,7 +29,7 @@ public record Scenario(
     static final String SELECTION = "catamaran.it.scenarios";
 
     private static final String COMMON_OPTIONS =
-            "stock|heavy|http-only|no-miss|paused-job|paused-by-0.3.0|default-settle|check|hooks|kill|via=.+";
+            "stock|heavy|http-only|no-miss|paused-job|paused-by-0.3.0|killed-in-0.4.0|small|no-filter|default-settle|check|hooks|kill|via=.+";
     private static final String HOST_OPTIONS =
             "aged|hardened|old-bash|old-file|faults|aftermath|new-secrets|interrupted|restart|(logins|start|storage|timezone|filter|earlier|nginx)=.+";
 
@@ -132,10 +132,18 @@ public record Scenario(
 
     /** The released build that begins the job, if this build does not. */
     Optional<ReleasedBuild> pausedBy() {
+        if (has("killed-in-0.4.0")) {
+            return Optional.of(ReleasedBuild.FIFTH);
+        }
         if (has("paused-by-0.3.0")) {
             return Optional.of(ReleasedBuild.FOURTH);
         }
         return has("paused-job") ? Optional.of(ReleasedBuild.THIRD) : Optional.empty();
+    }
+
+    /** How many instances the HTTP provider keeps registered. */
+    int steadyInstances() {
+        return has("small") ? 7 : Workload.STEADY_INSTANCES;
     }
 
     boolean hasLogins() {

@@ -71,7 +71,9 @@ record SingleServerScenario(ClusterRun run, Scenario row) {
         }
         run.softly.assertThat(run.upgrade(row.to())).contains("no server answered for");
         run.softly.assertThat(shell(READ)).as("history, beta and users").isEqualTo(kept);
-        if (row.direction().equals("rollback")) {
+        if (row.direction().equals("rollback") && row.has("small")) {
+            rollBackUnderWrites(kept);
+        } else if (row.direction().equals("rollback")) {
             rollBackAndUpgradeAgain(kept);
         }
         if (!row.then().isEmpty()) {
@@ -80,6 +82,14 @@ record SingleServerScenario(ClusterRun run, Scenario row) {
             run.driver.expect(3, "upgrade", "rollback", FILE, "--yes");
             run.upgrade(row.then());
         }
+    }
+
+    private void rollBackUnderWrites(String kept) throws IOException {
+        long from = System.currentTimeMillis();
+        run.attempt(() -> run.driver.expect(0, "upgrade", "rollback", FILE, "--yes"));
+        run.assertRelease(row.from());
+        run.judge("the rollback", Judge.Period.SINGLE, from);
+        run.softly.assertThat(shell(READ)).as("history, beta and users").isEqualTo(kept);
     }
 
     /** The writes end first, so that the records can be compared. */

@@ -83,6 +83,9 @@ final class Workload {
 
     static final String CONFIG = "application.yaml";
     private static final Duration CHANGE_PAUSE = Duration.ofSeconds(5);
+    /** Of each protocol, so that a small registry gets a persistent write every 100 ms. */
+    private static final long SMALL_WRITE_PAUSE_MS = 200;
+
     private static final Duration START_LIMIT = Duration.ofMinutes(2);
 
     /** Several periods of the full synchronisation of Nacos 1.x. */
@@ -123,6 +126,10 @@ final class Workload {
     private final Timeline timeline = new Timeline();
     private final Scenario row;
     private final boolean heavy;
+
+    /** A small registry has one gRPC instance, which is the only one that is redeployed. */
+    private final boolean small;
+
     private final Duration writePause;
     private final Path folder;
     private final Map<String, String> login;
@@ -152,7 +159,8 @@ final class Workload {
         this.observations = observations;
         this.row = row;
         heavy = row.has("heavy");
-        writePause = Duration.ofMillis(heavy ? 500 : 2_000);
+        small = row.has("small");
+        writePause = Duration.ofMillis(small ? SMALL_WRITE_PAUSE_MS : heavy ? 500 : 2_000);
         boolean logins = row.hasLogins();
         if (logins) {
             servers.forEach(Logins::awaitGrants);
@@ -175,7 +183,7 @@ final class Workload {
     }
 
     private void start(Background background) throws IOException {
-        for (int i = 0; i < STEADY_INSTANCES; i++) {
+        for (int i = 0; i < row.steadyInstances(); i++) {
             Instance instance = instance(SERVICES, 11, i);
             Map<String, String> metadata =
                     i == 0 && row.acceptsAnyParameter() ? Probes.longMetadata("steady") : Map.of();
@@ -212,7 +220,9 @@ final class Workload {
         }
         lastSample = clock.now();
         background.repeat(Duration.ofMillis(250), this::sampleConsumer);
-        deploy(background, Observation.HTTP, List.of(provider));
+        if (!small) {
+            deploy(background, Observation.HTTP, List.of(provider));
+        }
         background.repeat(CHANGE_PAUSE, this::publish);
         background.repeat(writePause, this::writePersistent);
         List<NacosApi> read =
@@ -229,10 +239,10 @@ final class Workload {
     }
 
     private void deploy(Background background, String protocol, List<NacosClient> clients) {
-        Deployments added = new Deployments(protocol, clients, heavy, expected, timeline);
+        Deployments added = new Deployments(protocol, clients, row, expected, timeline);
         deployments.add(added);
         background.repeat(
-                CHANGE_PAUSE.dividedBy(heavy ? 2 : 1),
+                small ? CHANGE_PAUSE.multipliedBy(2) : CHANGE_PAUSE.dividedBy(heavy ? 2 : 1),
                 () -> added.nextUnlessPaused(background).ifPresent(this::write));
     }
 
@@ -318,13 +328,14 @@ final class Workload {
                 new GrpcApplications(
                         folder,
                         login,
+                        row.has("small") ? 0 : STEADY_INSTANCES / SERVICES.size(),
                         CONFIG,
                         value -> heard(deliveredByGrpc, value),
                         (service, ip) -> registeredSteady(service, ip, Observation.GRPC),
                         (service, list) -> heard(Observation.GRPC, service, list));
         List<NacosClient> clients = List.of(grpc.newClient(), grpc.newClient(), grpc.newClient());
         deploy(background, Observation.GRPC, clients);
-        background.repeat(Duration.ofSeconds(2), () -> writePersistentBy(clients.get(0)));
+        background.repeat(small ? writePause : Duration.ofSeconds(2), () -> writePersistentBy(clients.get(0)));
         if (heavy) {
             heavyLoad.addGrpc(grpc.newClient());
         }
