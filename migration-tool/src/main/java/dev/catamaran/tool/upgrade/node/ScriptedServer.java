@@ -32,9 +32,14 @@ final class ScriptedServer implements AutoCloseable {
             group=$!
             set +m
             alive() {
-              kill -0 -- -$group 2>/dev/null || return
+              kill -0 -- -$group 2>/dev/null || return 1
               # where nothing reaps orphans, an ended server stays as a zombie
-              [ ! -e /proc/self/stat ] || grep -qs ") [^Z] [0-9]* $group " /proc/[0-9]*/stat
+              [ -e /proc/self/stat ] || return 0
+              # a search misses the server if startup.sh forks it and ends meanwhile
+              for _ in 1 2 3; do
+                grep -qs ") [^Z] [0-9]* $group " /proc/[0-9]*/stat && return 0
+              done
+              return 1
             }
             stop() {
               kill -KILL -- -$group 2>/dev/null
@@ -42,7 +47,8 @@ final class ScriptedServer implements AutoCloseable {
               rm -rf ./conf ./data
             }
             trap stop EXIT
-            while alive; do read -r -t 1; [ $? -gt 128 ] || break; done
+            while alive; do read -r -t 1; [ $? -gt 128 ] || exit; done
+            wait $group
             """;
 
     /** Any other variable could override a setting, and the real server will not have it. */
@@ -88,6 +94,11 @@ final class ScriptedServer implements AutoCloseable {
 
     boolean isAlive() {
         return supervisor.isAlive();
+    }
+
+    /** Of {@code startup.sh}, once nothing is alive. No process can learn that of the server. */
+    int exitCode() {
+        return supervisor.exitValue();
     }
 
     @Override

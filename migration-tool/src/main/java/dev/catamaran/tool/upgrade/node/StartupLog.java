@@ -43,7 +43,10 @@ final class StartupLog {
         return StartupProgress.awaitsConsole(String.join("\n", console()));
     }
 
-    /** The innermost exception. The database's own error comes first: Nacos hides it later. */
+    /**
+     * The innermost exception, or else the last output; empty without either. The database's own
+     * error comes first: Nacos hides it later.
+     */
     String rootCause() throws IOException {
         List<String> all = new ArrayList<>(lines("nacos.log"));
         all.addAll(console());

@@ -130,15 +130,28 @@ public record TrialStart(
         long deadline = Ticker.SYSTEM.nowMs() + START_LIMIT.toMillis();
         while (!isReady(address) || log.awaitsConsole()) {
             if (!server.isAlive() || log.reportsFailure()) {
-                throw new IOException("it did not start: " + log.rootCause());
+                throw new IOException("it did not start: " + cause(server, log));
             }
             if (Ticker.SYSTEM.nowMs() > deadline) {
+                String last = log.rootCause();
                 throw new IOException(
                         "it was not ready after %d minutes. If this machine is busy, run again when it has a core to spare. Its last output: %s"
-                                .formatted(START_LIMIT.toMinutes(), log.rootCause()));
+                                .formatted(
+                                        START_LIMIT.toMinutes(), last.isEmpty() ? "none" : last));
             }
             Ticker.SYSTEM.pause(POLL);
         }
+    }
+
+    private static String cause(ScriptedServer server, StartupLog log) throws IOException {
+        String logged = log.rootCause();
+        if (!logged.isEmpty()) {
+            return logged;
+        }
+        return server.isAlive()
+                ? "it reports a failed start, and its logs name no cause"
+                : "its process has ended, and its logs name no cause (startup.sh ended with exit code %d)"
+                        .formatted(server.exitCode());
     }
 
     /** Whether a starting Nacos 2.x says that it is ready. */

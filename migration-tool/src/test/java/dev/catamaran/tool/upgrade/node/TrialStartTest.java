@@ -94,6 +94,44 @@ class TrialStartTest {
         assertThat(folder.resolve("nacos/target/nacos-server.jar")).exists();
     }
 
+    @Tag("slow")
+    @Test
+    void saysWhatWasSeenWhenTheLogsNameNoCause() throws Exception {
+        assertThat(fail("echo 'java -Dnacos.home=. -jar x' >logs/start.out; exit 3"))
+                .hasMessageContaining(
+                        "it did not start: its process has ended, and its logs name no cause"
+                                + " (startup.sh ended with exit code 3). Its logs are in "
+                                + scratch().toRealPath().resolve("logs"));
+    }
+
+    @Tag("slow")
+    @Test
+    void seesAServerThatIsForkedDuringTheSearchForProcesses() throws Exception {
+        // holds the search after it has listed the processes, until startup.sh has ended
+        Path grep =
+                write(
+                        "slow/grep",
+                        """
+                        #!/bin/sh
+                        touch logs/listed
+                        until [ -s logs/script ]; do sleep 0.1; done
+                        while [ -e "/proc/$(cat logs/script)" ]; do sleep 0.1; done
+                        PATH=${PATH#*:} exec grep "$@"
+                        """);
+        assertThat(grep.toFile().setExecutable(true)).isTrue();
+        environment.put("PATH", grep.getParent() + ":" + System.getenv("PATH"));
+
+        TrialStart.Failure failure =
+                fail(
+                        """
+                        until [ -e logs/listed ]; do sleep 0.1; done
+                        (sleep 2; echo 'Caused by: it has lived' >logs/start.out) &
+                        echo $$ >logs/script
+                        """);
+
+        assertThat(failure).hasMessageContaining("it did not start: it has lived");
+    }
+
     @Tag("full")
     @Test
     void runsAloneAndStopsAServerThatHangsAfterAFailedStart() throws Exception {
