@@ -2,9 +2,12 @@ package dev.catamaran.tool.schema;
 
 import dev.catamaran.registry.settings.NacosProperties;
 import dev.catamaran.registry.settings.ProcessSettings;
+import dev.catamaran.registry.settings.SavedText;
 import dev.catamaran.tool.home.ServerJar;
+import dev.catamaran.tool.model.ClusterConf;
 import dev.catamaran.tool.release.DerbyRemedy;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -88,11 +91,34 @@ public record DatabaseSettings(
         }
         return new DatabaseSettings(
                 new NacosProperties(files, Map.of(), environment),
-                Files.isDirectory(home.resolve(DERBY_FOLDER)),
+                Files.isDirectory(home.resolve(DERBY_FOLDER)) && !isClusterWithoutDerby(home),
                 ServerJar.read(home.resolve(ServerJar.PATH))
                         .filter(jar -> jar.version().toString().startsWith("1."))
                         .isPresent(),
                 Optional.empty());
+    }
+
+    /**
+     * Derby's files stay after a standalone start, but a cluster on Derby also has a raft group for
+     * them. A standalone server may have a member list too, so its start script's note of the
+     * command counts.
+     */
+    private static boolean isClusterWithoutDerby(Path home) throws IOException {
+        return !Files.isDirectory(home.resolve("data/protocol/raft/nacos_config"))
+                && !ClusterConf.members(beginning(home.resolve("conf/cluster.conf"))).isEmpty()
+                && !(beginning(home.resolve("logs/start.out"))
+                                + beginning(home.resolve("logs/startup.log")))
+                        .contains("-Dnacos.standalone=true");
+    }
+
+    /** Empty if the file cannot be read. */
+    private static String beginning(Path file) throws IOException {
+        if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
+            return "";
+        }
+        try (InputStream in = Files.newInputStream(file)) {
+            return SavedText.decode(in.readNBytes(1 << 16));
+        }
     }
 
     /**
