@@ -66,6 +66,36 @@ public final class NacosReleases {
                 .anyMatch(one -> one.major() == release.major() && one.minor() == release.minor());
     }
 
+    /**
+     * Whether a reported version begins with one of the table's major releases, whatever follows.
+     */
+    public static boolean hasListedMajor(String text) {
+        return text.matches("[123]\\..*");
+    }
+
+    /**
+     * Whether a server that reports this version has no route to tell how an instance was
+     * registered.
+     */
+    public static boolean hidesRegistrationProtocol(String text) {
+        return text.matches("(1|2\\.[01])\\..*");
+    }
+
+    /** Whether it listens at the two gRPC ports. */
+    public static boolean servesGrpc(MemberVersion release) {
+        return !release.below2();
+    }
+
+    /** Whether it rereads {@code nacos.core.member.fail-access-cnt} while it runs. */
+    public static boolean rereadsFailureThreshold(MemberVersion release) {
+        return since(release, "1.4.1");
+    }
+
+    /** Whether the upgrade of a single server can end at it. */
+    public static boolean canBeSingleTarget(MemberVersion release) {
+        return since(release, "2.5.0");
+    }
+
     /** Empty before 1.3, which has no JRaft. */
     public static Optional<RocksDb> rocksDb(MemberVersion release) {
         if (!since(release, "1.3.0")) {

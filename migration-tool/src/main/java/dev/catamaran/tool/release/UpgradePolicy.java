@@ -8,6 +8,7 @@ import static dev.catamaran.tool.release.NacosReleases.version;
 import dev.catamaran.judgement.MemberVersion;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Which upgrades the driver performs. The driver, {@code plan} and {@code doctor} all ask here. */
 public final class UpgradePolicy {
@@ -73,6 +74,24 @@ public final class UpgradePolicy {
      */
     public static boolean needsLast2xFirst(MemberVersion from, MemberVersion to) {
         return isNacos3(to) && !since(from, since(to, "3.2.0") ? "2.5.0" : "2.2.3");
+    }
+
+    /** Whether a cluster of this release is as far as the earliest target of the method. */
+    public static boolean hasReachedTarget(Method method, MemberVersion release) {
+        return since(release, method == Method.STAGED ? "2.3.0" : "2.5.0");
+    }
+
+    /**
+     * Whether a roll must not pass a release of 2.x, since the settings of a container are derived
+     * once, for the target.
+     */
+    public static boolean mustSkip2x(MemberVersion from, MemberVersion to) {
+        return isNacos3(to) && !since(from, "2.5.0");
+    }
+
+    /** The targets after this one that the driver may suggest in its place, the earliest first. */
+    public static List<MemberVersion> alternativesTo(MemberVersion target) {
+        return Stream.of(PREFERRED_2X, TESTED_3X).filter(one -> one.compareTo(target) > 0).toList();
     }
 
     /** Why one run cannot go between its releases; empty if it can. */
@@ -167,14 +186,14 @@ public final class UpgradePolicy {
                                     "a staged upgrade ends at " + STAGED_TARGETS,
                                     remedy);
             case ROLLING ->
-                    since(to, "2.5.0") && !needsLast2xFirst(run.from(), to)
+                    hasReachedTarget(Method.ROLLING, to) && !needsLast2xFirst(run.from(), to)
                             ? Optional.empty()
                             : refuse(
                                     "rolling-target",
                                     "a roll cannot go from %s to %s".formatted(run.from(), to),
                                     remedy);
             case SINGLE ->
-                    since(to, "2.5.0")
+                    NacosReleases.canBeSingleTarget(to)
                             ? Optional.empty()
                             : refuse(
                                     "single-target",

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import dev.catamaran.tool.model.Member;
+import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.upgrade.file.Node;
 import dev.catamaran.tool.upgrade.node.PortProbe;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
@@ -116,7 +117,8 @@ final class PortsCheck {
             RemoteHost node, Facts facts, ClusterState cluster, Answer answer) {
         String address = node.host().address();
         List<Integer> needed = new ArrayList<>();
-        if (!facts.text("pid").isEmpty() && !cluster.node(address).runsAtLeast("2.0.0")) {
+        if (!facts.text("pid").isEmpty()
+                && !cluster.node(address).runsRelease(NacosReleases::servesGrpc)) {
             needed.addAll(List.of(port(address) + 1000, port(address) + 1001));
         }
         String companion = node.file().companion().map(Node::address).orElse(address);

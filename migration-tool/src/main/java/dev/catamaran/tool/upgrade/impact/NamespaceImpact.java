@@ -8,6 +8,7 @@ import dev.catamaran.tool.live.nacos.replay.PublicRoutes;
 import dev.catamaran.tool.model.config.ConfigKey;
 import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.release.ReleaseDifferences.Call;
+import dev.catamaran.tool.release.UpgradePolicy;
 import dev.catamaran.tool.upgrade.callers.LoggedCall;
 import dev.catamaran.tool.upgrade.plan.Baseline;
 import dev.catamaran.tool.upgrade.plan.Client;
@@ -75,24 +76,14 @@ record NamespaceImpact(String from, String to, Usage usage) {
             return Optional.empty();
         }
         String otherTarget =
-                Stream.of("2.5.2", "3.0.3")
-                        .filter(
-                                other ->
-                                        NacosReleases.version(other)
-                                                        .compareTo(NacosReleases.version(to))
-                                                > 0)
-                        .filter(
-                                other ->
-                                        calls.stream()
-                                                .noneMatch(
-                                                        new NamespaceImpact(from, other, usage)
-                                                                ::differs))
+                UpgradePolicy.alternativesTo(NacosReleases.version(to)).stream()
+                        .map(other -> new NamespaceImpact(from, other.text(), usage))
+                        .filter(other -> calls.stream().noneMatch(other::differs))
                         .findFirst()
                         .map(
                                 other ->
-                                        "take Nacos "
-                                                + other
-                                                + " instead, which answers as today, or ")
+                                        "take Nacos %s instead, which answers as today, or "
+                                                .formatted(other.to))
                         .orElse("");
         return Optional.of(
                 new Finding(

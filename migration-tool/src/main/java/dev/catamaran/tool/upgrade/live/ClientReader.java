@@ -13,6 +13,7 @@ import dev.catamaran.tool.live.nacos.ServerApi;
 import dev.catamaran.tool.live.nacos.ServerKind;
 import dev.catamaran.tool.live.reading.LiveRegistry;
 import dev.catamaran.tool.model.config.ConfigKey;
+import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.upgrade.Canary;
 import dev.catamaran.tool.upgrade.plan.Client;
 import java.io.IOException;
@@ -65,11 +66,8 @@ final class ClientReader {
                         .forEach(one -> clients.add(Client.of(one.ip(), one.agent(), false)));
             }
         }
-        if (new ServerApi(nodes.get(0).anonymous()::probe)
-                .state()
-                .version()
-                .matches("(1|2\\.[01])\\..*")) {
-            // before 2.2, no route tells how an instance was registered
+        String version = new ServerApi(nodes.get(0).anonymous()::probe).state().version();
+        if (NacosReleases.hidesRegistrationProtocol(version)) {
             Parallel.map(services, PARALLEL, new Instances(nodes.get(0).server()::once)::list)
                     .stream()
                     .flatMap(List::stream)

@@ -74,7 +74,7 @@ record NodeReader(
                     state.version().isEmpty()
                             ? cluster(server::once).self().flatMap(Node::version).orElse("")
                             : state.version();
-            if (!version.matches("[123]\\..*")) {
+            if (!NacosReleases.hasListedMajor(version)) {
                 return NodeState.unread(
                         address,
                         software,

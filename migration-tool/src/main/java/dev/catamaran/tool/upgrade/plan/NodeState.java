@@ -4,6 +4,7 @@ import dev.catamaran.judgement.MemberVersion;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * What one node said when it was asked.
@@ -59,6 +60,11 @@ public record NodeState(
     /** Its release, if it is a Nacos server that told one. */
     public Optional<MemberVersion> release() {
         return MemberVersion.parse(version).filter(parsed -> !runs(Software.CATAMARAN));
+    }
+
+    /** Whether it is a Nacos server of a release for which this holds. */
+    public boolean runsRelease(Predicate<MemberVersion> question) {
+        return release().filter(question).isPresent();
     }
 
     /** Whether it is a Nacos server of an earlier release than this one. */

@@ -3,9 +3,11 @@ package dev.catamaran.tool.upgrade.plan;
 import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.release.UpgradePolicy;
+import dev.catamaran.tool.release.UpgradePolicy.Method;
 import dev.catamaran.tool.upgrade.file.Way;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** The decisions about a file with {@code then}, whose second job rolls on to Nacos 3.x. */
 public final class SecondJob {
@@ -20,9 +22,11 @@ public final class SecondJob {
         if (unfinishedTarget.isPresent()) {
             return NacosReleases.is(unfinishedTarget.get(), NacosReleases::isNacos3);
         }
-        String least = first == Way.STAGED ? "2.3.0" : "2.5.0";
+        Method method = first == Way.STAGED ? Method.STAGED : Method.ROLLING;
+        Predicate<MemberVersion> isDone =
+                release -> UpgradePolicy.hasReachedTarget(method, release);
         return !cluster.running(Software.NACOS_3).isEmpty()
-                || cluster.nodes().stream().allMatch(node -> node.runsAtLeast(least));
+                || cluster.nodes().stream().allMatch(node -> node.runsRelease(isDone));
     }
 
     /** Why it could not follow the first job, as far as the two releases tell. */
@@ -35,7 +39,7 @@ public final class SecondJob {
                     "then leads from Nacos %s to %s".formatted(from, to),
                     "name 2.5 as the target and 3.x as then, or remove then from the" + " file");
         }
-        return UpgradePolicy.obstacle(new UpgradePolicy.Run(UpgradePolicy.Method.ROLLING, from, to))
+        return UpgradePolicy.obstacle(new UpgradePolicy.Run(Method.ROLLING, from, to))
                 .flatMap(SwapPlanner::noWay)
                 .or(() -> SwapPlanner.untested(to, accepted));
     }

@@ -53,9 +53,7 @@ public final class SwapPlanner {
     private static Optional<Finding> hopObstacle(
             MemberVersion from, MemberVersion target, Set<MemberVersion> hops) {
         String remedy = "remove it from via in the file";
-        // the settings of a container are derived once, for the target
-        if (NacosReleases.isNacos3(target)
-                && isBefore(from, version("2.5.0"))
+        if (UpgradePolicy.mustSkip2x(from, target)
                 && !hops.stream().allMatch(NacosReleases::isNacos3)) {
             return noWay("a roll to Nacos 3.x passes no release of 2.x", remedy);
         }
@@ -81,7 +79,8 @@ public final class SwapPlanner {
                             "write the file again with catamaran upgrade init; for a cluster of"
                                     + " one, take the parallel way of catamaran plan");
         }
-        if (run.from().below2() || !cluster.running(Software.CATAMARAN).isEmpty()) {
+        if (Method.of(false, run.from()) != Method.ROLLING
+                || !cluster.running(Software.CATAMARAN).isEmpty()) {
             return noWay(
                     "a roll needs Nacos 2.x on every node",
                     "write the file again with catamaran upgrade init");

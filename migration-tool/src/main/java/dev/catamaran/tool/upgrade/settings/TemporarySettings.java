@@ -67,14 +67,10 @@ public final class TemporarySettings {
     }
 
     private static List<TemporarySetting> expiryTimesOf(NodeState node, String target) {
-        if (node.release().filter(NacosReleases::keepsFirstClientRevision).isPresent()) {
+        if (node.runsRelease(NacosReleases::keepsFirstClientRevision)) {
             return List.of(TemporarySetting.EDIT_EXPIRY, TemporarySetting.CLIENT_EXPIRY);
         }
         return node.runsBefore(target) ? List.of(TemporarySetting.EDIT_EXPIRY) : List.of();
-    }
-
-    private static boolean rereadsFailureThreshold(NodeState node) {
-        return node.runsAtLeast("1.4.1");
     }
 
     /** The check's notes on the settings that an upgrade of this cluster could not change. */
@@ -86,7 +82,7 @@ public final class TemporarySettings {
             List<TemporarySetting> needed =
                     new ArrayList<>(
                             node.runsNacos2OrLater() ? expiryTimesOf(node, target) : List.of());
-            if (rereadsFailureThreshold(node)) {
+            if (node.runsRelease(NacosReleases::rereadsFailureThreshold)) {
                 needed.add(TemporarySetting.FAILURE_THRESHOLD);
             }
             String where = control.equals(SettingsControl.NONE) ? ANY_SERVER : node.address();
@@ -109,7 +105,8 @@ public final class TemporarySettings {
     public void lowerFailureThreshold(ClusterState cluster, String stopping)
             throws IOException, InterruptedException {
         for (NodeState peer : cluster.nodes()) {
-            if (!peer.address().equals(stopping) && rereadsFailureThreshold(peer)) {
+            if (!peer.address().equals(stopping)
+                    && peer.runsRelease(NacosReleases::rereadsFailureThreshold)) {
                 // an earlier lease may have run out
                 tried.remove(entry(TemporarySetting.FAILURE_THRESHOLD, peer.address()));
                 apply(TemporarySetting.FAILURE_THRESHOLD, peer);
