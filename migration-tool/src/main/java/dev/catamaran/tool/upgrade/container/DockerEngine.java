@@ -77,7 +77,7 @@ public record DockerEngine(ProgramRunner programs, Ssh ssh, String destination) 
 
     /** Returns the output of a command that must succeed. */
     public String ask(List<String> command) throws IOException, InterruptedException {
-        return require(command, attempt(command, Input.NONE)).out().strip();
+        return require(command, attempt(command, Input.NONE)).strip();
     }
 
     /** The same for output that may be binary and large. */
@@ -86,18 +86,11 @@ public record DockerEngine(ProgramRunner programs, Ssh ssh, String destination) 
         require(command, programs.ask(onHost(command), input, out));
     }
 
-    private Output require(List<String> command, Output output) throws IOException {
-        if (output.exitCode() != 0) {
-            throw new IOException(
-                    "%s %s%s ended with exit code %d: %s"
-                            .formatted(
-                                    command.get(0),
-                                    command.get(1),
-                                    isLocal() ? "" : " at " + destination,
-                                    output.exitCode(),
-                                    output.error()));
-        }
-        return output;
+    private String require(List<String> command, Output output) throws IOException {
+        String where = isLocal() ? "" : " at " + destination;
+        return output.outOrFail(
+                "%s %s%s ended with exit code %d: "
+                        .formatted(command.get(0), command.get(1), where, output.exitCode()));
     }
 
     /** Runs a command of a job, whose log gets the output. */
@@ -191,7 +184,7 @@ public record DockerEngine(ProgramRunner programs, Ssh ssh, String destination) 
         Output output = docker("image", "inspect", "--format", "{{.Id}}", "--", image);
         return output.err().matches("(?s).*(No such|reference).*")
                 ? Optional.empty()
-                : Optional.of(require(List.of("docker", "image"), output).out().strip());
+                : Optional.of(require(List.of("docker", "image"), output).strip());
     }
 
     private ContainerShell shell(List<String> start) {

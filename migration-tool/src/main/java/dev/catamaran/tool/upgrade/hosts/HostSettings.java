@@ -1,6 +1,5 @@
 package dev.catamaran.tool.upgrade.hosts;
 
-import dev.catamaran.tool.upgrade.process.CommandProcess.Output;
 import dev.catamaran.tool.upgrade.settings.SettingsControl;
 import dev.catamaran.tool.upgrade.settings.TemporarySetting;
 import java.io.IOException;
@@ -28,14 +27,12 @@ record HostSettings(Function<String, RemoteHost> hosts) implements SettingsContr
     private Result setLive(
             String address, TemporarySetting setting, String value, long leaseSeconds)
             throws IOException, InterruptedException {
+        String lease = Long.toString(leaseSeconds);
+        String usual = Integer.toString(setting.defaultValue);
         String output =
-                run(
-                        address,
-                        "set-live",
-                        setting.key,
-                        value,
-                        Long.toString(leaseSeconds),
-                        Integer.toString(setting.defaultValue));
+                hosts.apply(address)
+                        .ask("set-live", setting.key, value, lease, usual)
+                        .outOrFail("");
         try {
             return Result.valueOf(Facts.parse(output).text("result"));
         } catch (IllegalArgumentException e) {
@@ -45,14 +42,6 @@ record HostSettings(Function<String, RemoteHost> hosts) implements SettingsContr
 
     @Override
     public void removeWarmup(String address) throws IOException, InterruptedException {
-        run(address, "remove-warmup");
-    }
-
-    private String run(String address, String... action) throws IOException, InterruptedException {
-        Output output = hosts.apply(address).ask(action);
-        if (output.exitCode() != 0) {
-            throw new IOException(output.error());
-        }
-        return output.out();
+        hosts.apply(address).ask("remove-warmup").outOrFail("");
     }
 }

@@ -1,7 +1,6 @@
 package dev.catamaran.tool.upgrade.hosts;
 
 import dev.catamaran.tool.upgrade.platform.Cleanup;
-import dev.catamaran.tool.upgrade.process.CommandProcess;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,10 +49,6 @@ record HostsCleanup(List<RemoteHost> nodes) implements Cleanup {
 
     private static String ask(RemoteHost node, List<String> action)
             throws IOException, InterruptedException {
-        CommandProcess.Output output = node.ask(action.toArray(String[]::new));
-        if (output.exitCode() != 0) {
-            throw new IOException(node.host().address() + ": " + output.error());
-        }
-        return output.out();
+        return node.ask(action.toArray(String[]::new)).outOrFail(node.host().address() + ": ");
     }
 }

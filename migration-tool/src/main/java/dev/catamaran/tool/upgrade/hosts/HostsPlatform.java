@@ -315,19 +315,9 @@ public final class HostsPlatform implements ServerControl {
             return Optional.empty();
         }
         String name = server == ServerRole.SAME ? "restarted" : name(request, server);
-        HostAction call =
-                at(request.address())
-                        .call(
-                                List.of(
-                                        "log-if-ended",
-                                        name,
-                                        request.mayStartHalf()
-                                                ? StartupProgress.HALF_STARTED
-                                                : ""));
-        String[] parts =
-                call.run(context.programs(), Input.NONE, QUESTION_LIMIT)
-                        .out()
-                        .split("(?m)^ended$", 2);
+        String halfStarted = request.mayStartHalf() ? StartupProgress.HALF_STARTED : "";
+        Output output = askBriefly(request.address(), "log-if-ended", name, halfStarted);
+        String[] parts = output.out().split("(?m)^ended$", 2);
         return Stream.of(parts).skip(1).findFirst().map(CommandProcess::quoted);
     }
 
@@ -356,13 +346,14 @@ public final class HostsPlatform implements ServerControl {
                 // what the repair could not do shows in the reading
                 at(host.address()).ask("repair-boot");
                 Output output = at(host.address()).ask("boot");
-                problems.addAll(
-                        output.exitCode() == 0
-                                ? HostFindings.ofBoot(
-                                        host, Facts.parse(output.out()), hosts.inPlace())
-                                : List.of(
-                                        "The units of %s cannot be read: %s"
-                                                .formatted(host.address(), output.error())));
+                if (output.exitCode() == 0) {
+                    problems.addAll(
+                            HostFindings.ofBoot(host, Facts.parse(output.out()), hosts.inPlace()));
+                } else {
+                    problems.add(
+                            "The units of %s cannot be read: %s"
+                                    .formatted(host.address(), output.error()));
+                }
             }
         }
         return problems;
@@ -409,24 +400,24 @@ public final class HostsPlatform implements ServerControl {
     }
 
     private Optional<String> secretFileNote(String address) {
-        Optional<String> unknown =
-                Optional.of(
-                        "At %s, the permissions of application.properties could not be read. It may have gained a secret."
-                                .formatted(address));
         try {
-            Output output =
-                    at(address)
-                            .call(List.of("secret-file"))
-                            .run(context.programs(), Input.NONE, QUESTION_LIMIT);
-            return output.exitCode() == 0
-                    ? HostFindings.ofSecretFile(address, Facts.parse(output.out()))
-                    : unknown;
-        } catch (IOException e) {
-            return unknown;
+            return HostFindings.ofSecretFile(
+                    address, Facts.parse(askBriefly(address, "secret-file").outOrFail("")));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return unknown;
+        } catch (IOException unknown) {
+            // the note says so
         }
+        return Optional.of(
+                "At %s, the permissions of application.properties could not be read. It may have gained a secret."
+                        .formatted(address));
+    }
+
+    private Output askBriefly(String address, String... action)
+            throws IOException, InterruptedException {
+        return at(address)
+                .call(List.of(action))
+                .run(context.programs(), Input.NONE, QUESTION_LIMIT);
     }
 
     private String each(Function<Hosts.Host, String> value) {
@@ -441,11 +432,7 @@ public final class HostsPlatform implements ServerControl {
 
     @Override
     public String accessLog(String address) throws IOException, InterruptedException {
-        Output output = at(address).ask("access-log", AccessLogScript.of(file.contextPath()));
-        if (output.exitCode() != 0) {
-            throw new IOException(output.error());
-        }
-        return output.out();
+        return at(address).ask("access-log", AccessLogScript.of(file.contextPath())).outOrFail("");
     }
 
     @Override
@@ -455,10 +442,7 @@ public final class HostsPlatform implements ServerControl {
 
     @Override
     public void requireWayBack(String release) throws IOException, InterruptedException {
-        Output output = at(file.addresses().get(0)).ask("way-back", "nacos-" + release);
-        if (output.exitCode() != 0) {
-            throw new IOException(output.error());
-        }
+        at(file.addresses().get(0)).ask("way-back", "nacos-" + release).outOrFail("");
     }
 
     @Override

@@ -5,7 +5,7 @@ import dev.catamaran.tool.upgrade.file.Hosts;
 import dev.catamaran.tool.upgrade.file.Hosts.Host;
 import dev.catamaran.tool.upgrade.file.Node;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
-import dev.catamaran.tool.upgrade.process.CommandProcess;
+import dev.catamaran.tool.upgrade.process.CommandProcess.Input;
 import dev.catamaran.tool.upgrade.process.CommandProcess.Output;
 import dev.catamaran.tool.upgrade.process.ProgramRunner;
 import dev.catamaran.tool.upgrade.process.Ssh;
@@ -46,14 +46,13 @@ record RemoteHost(ProgramRunner programs, Ssh ssh, UpgradeFile file, Host host) 
     }
 
     Output ask(String... action) throws IOException, InterruptedException {
-        return ask(List.of(action), CommandProcess.Input.NONE);
+        return ask(List.of(action), Input.NONE);
     }
 
     /**
      * Tries once more after a failed connection. More attempts with a wrong login could lock it.
      */
-    private Output ask(List<String> action, CommandProcess.Input input)
-            throws IOException, InterruptedException {
+    private Output ask(List<String> action, Input input) throws IOException, InterruptedException {
         HostAction call = call(action);
         Output output = call.run(programs, input, file.times().command());
         if (output.exitCode() != Ssh.NOT_CONNECTED) {
@@ -123,12 +122,8 @@ record RemoteHost(ProgramRunner programs, Ssh ssh, UpgradeFile file, Host host) 
         String stamp = stamp(archive);
         if (!stamp.equals(facts.text("stamp-nacos-" + release))
                 && !facts.is("data-nacos-" + release)) {
-            copy(
-                    "nacos",
-                    stamp,
-                    out -> Files.copy(archive, out),
-                    log,
-                    host.dir() + "/nacos-" + release);
+            String folder = host.dir() + "/nacos-" + release;
+            copy("nacos", stamp, out -> Files.copy(archive, out), log, folder);
         }
     }
 
@@ -136,18 +131,10 @@ record RemoteHost(ProgramRunner programs, Ssh ssh, UpgradeFile file, Host host) 
         return new Bundle(new TreeMap<>(Map.of("", archive))).stamp();
     }
 
-    private void copy(
-            String what,
-            String stamp,
-            CommandProcess.Input archive,
-            Consumer<String> log,
-            String folder)
+    private void copy(String what, String stamp, Input archive, Consumer<String> log, String folder)
             throws IOException, InterruptedException {
         log.accept("  copying %s to %s:%s".formatted(what, host.ssh(), folder));
-        Output output = ask(List.of("install-" + what, stamp, folder), archive);
-        if (output.exitCode() != 0) {
-            throw new IOException(
-                    "%s cannot be installed there: %s".formatted(what, output.error()));
-        }
+        ask(List.of("install-" + what, stamp, folder), archive)
+                .outOrFail(what + " cannot be installed there: ");
     }
 }

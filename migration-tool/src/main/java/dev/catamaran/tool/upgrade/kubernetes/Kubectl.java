@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.catamaran.tool.upgrade.file.Kubernetes;
 import dev.catamaran.tool.upgrade.process.CommandProcess;
-import dev.catamaran.tool.upgrade.process.CommandProcess.Output;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -48,11 +47,8 @@ record Kubectl(String context, String namespace) implements ObjectReader {
 
     private String run(CommandProcess.Input input, String... arguments)
             throws IOException, InterruptedException {
-        Output output = CommandProcess.capture(command(arguments), input, LIMIT);
-        if (output.exitCode() != 0) {
-            throw new IOException("kubectl %s fails: %s".formatted(arguments[0], output.error()));
-        }
-        return output.out();
+        return CommandProcess.capture(command(arguments), input, LIMIT)
+                .outOrFail("kubectl " + arguments[0] + " fails: ");
     }
 
     @Override

@@ -122,6 +122,14 @@ public record CommandProcess(Path directory, Path folder, Duration limit) implem
     /** How a process ended. */
     public record Output(int exitCode, String out, String err) {
 
+        /** Its standard output, unless it has failed. The prefix begins the message then. */
+        public String outOrFail(String prefix) throws IOException {
+            if (exitCode != 0) {
+                throw new IOException(prefix + error());
+            }
+            return out;
+        }
+
         /** The last lines of its messages, in one line. */
         public String error() {
             List<String> lines = (err.isBlank() ? out : err).strip().lines().toList();

@@ -3,7 +3,6 @@ package dev.catamaran.tool.upgrade.traffic;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.catamaran.tool.upgrade.platform.Resources;
-import dev.catamaran.tool.upgrade.process.CommandProcess;
 import dev.catamaran.tool.upgrade.process.ProgramRunner;
 import java.io.IOException;
 import java.time.Duration;
@@ -20,17 +19,10 @@ public interface Bash {
 
     /** The shell behind a command that ends in {@code bash -s}. */
     static Bash of(ProgramRunner programs, List<String> command) {
-        return script -> {
-            CommandProcess.Output output =
-                    programs.askWithin(
-                            command,
-                            out -> out.write(script.getBytes(UTF_8)),
-                            Duration.ofSeconds(15));
-            if (output.exitCode() != 0) {
-                throw new IOException(output.error());
-            }
-            return output.out();
-        };
+        Duration limit = Duration.ofSeconds(15);
+        return script ->
+                programs.askWithin(command, out -> out.write(script.getBytes(UTF_8)), limit)
+                        .outOrFail("");
     }
 
     /** Runs a script of this package, and returns its last line, which follows any login banner. */
