@@ -51,23 +51,14 @@ final class ComposeFindings {
         JsonNode definition = model.service(service);
         for (String key : UNSUPPORTED_KEYS) {
             if (definition.hasNonNull(key)) {
-                add(
-                        "unsupported",
-                        "the service %s sets %s".formatted(service, key),
-                        Finding.OTHER_WAYS);
+                unsupported("the service %s sets %s".formatted(service, key));
             }
         }
         if (!definition.path("network_mode").asString("").matches("|host|bridge")) {
-            add(
-                    "unsupported",
-                    "the service %s sets network_mode".formatted(service),
-                    Finding.OTHER_WAYS);
+            unsupported("the service %s sets network_mode".formatted(service));
         }
         if (!container.runsAsRoot()) {
-            add(
-                    "unsupported",
-                    service + " does not run as root, as the images do",
-                    Finding.OTHER_WAYS);
+            unsupported(service + " does not run as root, as the images do");
         }
         for (String mount : model.mounts(service)) {
             if (MountPoints.isUnsupported(mount) || mount.contains("/plugins/peer-finder")) {
@@ -129,13 +120,11 @@ final class ComposeFindings {
     private void drift(Container container) {
         Set<String> differing = new TreeSet<>();
         Map<String, String> running = container.variables();
-        model.variables(service)
-                .forEach(
-                        (name, value) -> {
-                            if (!value.equals(running.get(name))) {
-                                differing.add("the variable " + name);
-                            }
-                        });
+        for (Map.Entry<String, String> variable : model.variables(service).entrySet()) {
+            if (!variable.getValue().equals(running.get(variable.getKey()))) {
+                differing.add("the variable " + variable.getKey());
+            }
+        }
         List<String> declared = model.mounts(service);
         for (Container.Mount mount : container.mounts()) {
             boolean expected =
@@ -164,6 +153,10 @@ final class ComposeFindings {
                     "name every file and export every variable that docker compose up was given,"
                             + " and take back later edits");
         }
+    }
+
+    private void unsupported(String evidence) {
+        add("unsupported", evidence, Finding.OTHER_WAYS);
     }
 
     private void add(String check, String evidence, String remedy) {

@@ -256,11 +256,8 @@ public record ContainerSettings(
         if (String.valueOf(failure.getMessage()).contains("no Nacos process runs")) {
             return ownBuild(address, "its container");
         }
-        return new Finding(
-                address,
-                "unreadable-settings",
-                String.valueOf(failure.getMessage()),
-                "repair that, or " + Finding.OTHER_WAYS);
+        return Finding.of(
+                address, "unreadable-settings", failure, "repair that, or " + Finding.OTHER_WAYS);
     }
 
     public static Finding ownBuild(String address, String what) {

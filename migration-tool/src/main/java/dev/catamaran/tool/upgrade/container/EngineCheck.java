@@ -77,16 +77,14 @@ public abstract class EngineCheck {
                     "docker is set to an engine on another machine",
                     "run the driver on that machine");
         }
-        return new Finding(
-                "",
-                compose ? "compose" : "docker",
-                String.valueOf(failure.getMessage()),
+        String remedy =
                 compose
                         ? "make docker ps and docker compose config work for this user and these"
                                 + " files. Without the plugin docker compose, use catamaran upgrade"
                                 + " init --container"
                         : "make docker ps work there for this user, directly or with sudo and no"
-                                + " password");
+                                + " password";
+        return Finding.of("", compose ? "compose" : "docker", failure, remedy);
     }
 
     public static List<Finding> controllers(List<Container> containers) {
@@ -329,11 +327,7 @@ public abstract class EngineCheck {
             return false;
         }
         if (ImageName.floats(image)) {
-            add(
-                    "",
-                    "floating-image",
-                    image + " may become another release at the next pull",
-                    "name the image with a version as its tag, or with a digest");
+            findings.add(ImageName.floatingFinding(image));
             return false;
         }
         if (engine.imageId(image).isEmpty()) {

@@ -1,5 +1,7 @@
 package dev.catamaran.tool.upgrade.container;
 
+import dev.catamaran.tool.upgrade.plan.Finding;
+
 /** Rules for the names of images. */
 public final class ImageName {
 
@@ -12,5 +14,13 @@ public final class ImageName {
     public static boolean floats(String image) {
         String last = image.substring(image.lastIndexOf('/') + 1);
         return !last.contains("@") && (!last.contains(":") || last.endsWith(":latest"));
+    }
+
+    public static Finding floatingFinding(String image) {
+        return new Finding(
+                "",
+                "floating-image",
+                image + " may become another release at the next pull",
+                "name the image with a version as its tag, or with a digest");
     }
 }

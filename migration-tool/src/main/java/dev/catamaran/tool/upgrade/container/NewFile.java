@@ -18,8 +18,7 @@ public record NewFile(String text, List<String> nodes) {
 
         /** The finding for a deployment that cannot be read. */
         default Finding unreadable(IOException failure) {
-            return new Finding(
-                    "", "node-unusable", String.valueOf(failure.getMessage()), "repair that");
+            return Finding.of("", "node-unusable", failure, "repair that");
         }
     }
 
@@ -41,15 +40,15 @@ public record NewFile(String text, List<String> nodes) {
         } catch (IOException e) {
             findings.add(source.unreadable(e));
         } catch (InvalidFileException e) {
+            String withoutThen =
+                    "leave out --then, and name 3.x as the target if catamaran plan shows a direct"
+                            + " way";
             findings.add(
-                    new Finding(
+                    Finding.of(
                             "",
                             "unsupported",
-                            String.valueOf(e.getMessage()),
-                            more.isEmpty()
-                                    ? Finding.OTHER_WAYS
-                                    : "leave out --then, and name 3.x as the target if catamaran"
-                                            + " plan shows a direct way"));
+                            e,
+                            more.isEmpty() ? Finding.OTHER_WAYS : withoutThen));
         }
         throw StepFailedException.of("no file was written", findings);
     }

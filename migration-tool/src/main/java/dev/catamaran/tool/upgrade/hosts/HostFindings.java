@@ -54,9 +54,7 @@ final class HostFindings {
      * @param runsNacos1 whether the Nacos of its home answers at its address
      */
     static List<Finding> ofAccess(Host host, Facts facts, boolean runsNacos1) {
-        HostFindings all = new HostFindings(host, facts);
-        all.access(runsNacos1);
-        return all.findings;
+        return new HostFindings(host, facts).access(runsNacos1);
     }
 
     /**
@@ -67,7 +65,32 @@ final class HostFindings {
     static List<Finding> ofCapacity(
             Host host, Facts facts, boolean hasCompanion, int memberHeapMb) {
         HostFindings all = new HostFindings(host, facts);
-        all.capacity(hasCompanion, memberHeapMb);
+        if (VOLATILE_FILESYSTEMS.contains(facts.text("data-filesystem"))) {
+            all.add(
+                    "data-volatile",
+                    host.home() + "/data is in memory, so a reboot would lose the records",
+                    "move it to a disk");
+        }
+        int neededMb = NACOS2_MB * (hasCompanion && !facts.is("runs-catamaran-companion") ? 2 : 1);
+        if (facts.number("memory-mb") < neededMb && !facts.is("runs-nacos2")) {
+            all.add(
+                    "memory",
+                    "%d MB of memory are available; the target on trial%s needs %d"
+                            .formatted(
+                                    facts.number("memory-mb"),
+                                    hasCompanion ? " and as the companion" : "",
+                                    neededMb),
+                    hasCompanion
+                            ? "add memory, or put the companion on another node"
+                            : "add memory");
+        }
+        if (host.heapMb() < memberHeapMb) {
+            all.add(
+                    "heap",
+                    "a member needs %d MB for the cluster's connections and instances, and has %d"
+                            .formatted(memberHeapMb, host.heapMb()),
+                    "write heap: %dm or more for this node".formatted(memberHeapMb));
+        }
         return all.findings;
     }
 
@@ -86,24 +109,22 @@ final class HostFindings {
      * Whether the running server has another kind of database open than its settings seem to name.
      */
     static Optional<Finding> ofStore(Host host, Facts facts, boolean settingsNameDerby) {
-        return facts.text("derby-open").isEmpty() || facts.is("derby-open") == settingsNameDerby
-                ? Optional.empty()
-                : Optional.of(
-                        new Finding(
-                                host.address(),
-                                "store-differs",
-                                settingsNameDerby
-                                        ? "the server does not use its embedded Derby, but its"
-                                                + " settings would put the next one there"
-                                        : "the server uses its embedded Derby, but its settings"
-                                                + " would put the next one on MySQL",
-                                settingsNameDerby
-                                        ? "write the server's database into"
-                                                + " conf/application.properties again"
-                                        : "remove spring.datasource.platform and"
-                                              + " spring.sql.init.platform from its settings. They"
-                                              + " were added after its start, or have a trailing"
-                                              + " blank"));
+        if (facts.text("derby-open").isEmpty() || facts.is("derby-open") == settingsNameDerby) {
+            return Optional.empty();
+        }
+        String evidence =
+                settingsNameDerby
+                        ? "the server does not use its embedded Derby, but its settings would put"
+                                + " the next one there"
+                        : "the server uses its embedded Derby, but its settings would put the next"
+                                + " one on MySQL";
+        String remedy =
+                settingsNameDerby
+                        ? "write the server's database into conf/application.properties again"
+                        : "remove spring.datasource.platform and spring.sql.init.platform from its"
+                                + " settings. They were added after its start, or have a trailing"
+                                + " blank";
+        return Optional.of(new Finding(host.address(), "store-differs", evidence, remedy));
     }
 
     /**
@@ -232,16 +253,13 @@ final class HostFindings {
 
     /** Whether the console of Nacos 3.x could not listen. */
     static Optional<Finding> ofConsole(Host host, Facts facts) {
-        return facts.is("console-port-taken") && !facts.is("runs-nacos2")
-                ? Optional.of(
-                        new Finding(
-                                host.address(),
-                                "port-in-use",
-                                "a program listens at the port for the console of Nacos 3.x, by"
-                                        + " default 8080",
-                                "end that program, or set nacos.console.port in"
-                                        + " conf/application.properties of the old home"))
-                : Optional.empty();
+        String evidence =
+                "a program listens at the port for the console of Nacos 3.x, by default 8080";
+        String remedy =
+                "end that program, or set nacos.console.port in conf/application.properties of the"
+                        + " old home";
+        return new Finding(host.address(), "port-in-use", evidence, remedy)
+                .when(facts.is("console-port-taken") && !facts.is("runs-nacos2"));
     }
 
     /** Why the driver cannot replace this process, whatever the file says. */
@@ -272,7 +290,7 @@ final class HostFindings {
         return Optional.empty();
     }
 
-    private void access(boolean runsNacos1) {
+    private List<Finding> access(boolean runsNacos1) {
         if (!facts.text("missing").isEmpty()) {
             add("program-missing", "the host lacks " + facts.text("missing"), "install it there");
         }
@@ -283,7 +301,7 @@ final class HostFindings {
                             .formatted(host.ssh(), host.user(), facts.text("sudo")),
                     "correct user, log in as that user, or allow sudo without a password and"
                             + " without a terminal");
-            return;
+            return findings;
         }
         if (!host.unit().equals(Hosts.NONE) && !facts.is("root")) {
             add(
@@ -361,6 +379,7 @@ final class HostFindings {
                             .formatted(facts.number("free-mb"), host.dir(), neededMb),
                     "free some space, or name another dir");
         }
+        return findings;
     }
 
     static boolean copiesJava(Host host) {
@@ -374,35 +393,6 @@ final class HostFindings {
                     "the %s of Nacos is %s, but the file has %s"
                             .formatted(key, facts.text(key), written),
                     "correct the file");
-        }
-    }
-
-    private void capacity(boolean hasCompanion, int memberHeapMb) {
-        if (VOLATILE_FILESYSTEMS.contains(facts.text("data-filesystem"))) {
-            add(
-                    "data-volatile",
-                    host.home() + "/data is in memory, so a reboot would lose the records",
-                    "move it to a disk");
-        }
-        int neededMb = NACOS2_MB * (hasCompanion && !facts.is("runs-catamaran-companion") ? 2 : 1);
-        if (facts.number("memory-mb") < neededMb && !facts.is("runs-nacos2")) {
-            add(
-                    "memory",
-                    "%d MB of memory are available; the target on trial%s needs %d"
-                            .formatted(
-                                    facts.number("memory-mb"),
-                                    hasCompanion ? " and as the companion" : "",
-                                    neededMb),
-                    hasCompanion
-                            ? "add memory, or put the companion on another node"
-                            : "add memory");
-        }
-        if (host.heapMb() < memberHeapMb) {
-            add(
-                    "heap",
-                    "a member needs %d MB for the cluster's connections and instances, and has %d"
-                            .formatted(memberHeapMb, host.heapMb()),
-                    "write heap: %dm or more for this node".formatted(memberHeapMb));
         }
     }
 

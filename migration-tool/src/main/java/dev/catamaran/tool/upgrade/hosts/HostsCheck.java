@@ -106,12 +106,8 @@ record HostsCheck(
             try {
                 seed = node.saveSecretSeed(seed, !node.equals(nodes.get(0)));
             } catch (IOException e) {
-                return Optional.of(
-                        new Finding(
-                                node.host().address(),
-                                "node-unusable",
-                                String.valueOf(e.getMessage()),
-                                "repair that, and run the check again"));
+                String remedy = "repair that, and run the check again";
+                return Optional.of(Finding.of(node.host().address(), "node-unusable", e, remedy));
             }
         }
         return Optional.empty();
@@ -190,13 +186,9 @@ record HostsCheck(
                 }
             }
         } catch (IOException e) {
-            findings.add(
-                    new Finding(
-                            address,
-                            "node-unusable",
-                            String.valueOf(e.getMessage()),
-                            "repair that; if it concerns Java, install Java 17 there and name it as"
-                                    + " java"));
+            String remedy =
+                    "repair that; if it concerns Java, install Java 17 there and name it as java";
+            findings.add(Finding.of(address, "node-unusable", e, remedy));
         }
         return new NodeResult(node, facts, settings, findings, database);
     }
@@ -209,16 +201,13 @@ record HostsCheck(
             return Optional.empty();
         }
         Output output = node.ask("try-unit");
-        return output.exitCode() == 0
-                ? Optional.empty()
-                : Optional.of(
-                        new Finding(
-                                node.host().address(),
-                                "unit-start",
-                                "systemd was asked to run Catamaran from a unit, and "
-                                        + output.error(),
-                                "name a dir and a java that units may use, such as below /opt. With"
-                                        + " SELinux, ausearch -m avc shows what was denied"));
+        return new Finding(
+                        node.host().address(),
+                        "unit-start",
+                        "systemd was asked to run Catamaran from a unit, and " + output.error(),
+                        "name a dir and a java that units may use, such as below /opt. With"
+                                + " SELinux, ausearch -m avc shows what was denied")
+                .when(output.exitCode() != 0);
     }
 
     /** One node at a time, since all try their rights in the same database. */

@@ -43,18 +43,12 @@ final class Nacos2Archive {
         } catch (IOException e) {
             fault = "is no whole .tar.gz file";
         }
-        findings.add(
-                new Finding(
-                        "",
-                        "nacos2-archive",
-                        archive + " " + fault,
-                        "name nacos-server-VERSION.tar.gz%s, as it was downloaded"
-                                        .formatted(
-                                                staged
-                                                        ? " of Nacos "
-                                                                + UpgradePolicy.STAGED_TARGETS
-                                                        : "")
-                                + (staged ? ". Nacos 3.x can follow it with --then" : "")));
+        String remedy =
+                staged
+                        ? "name nacos-server-VERSION.tar.gz of Nacos %s, as it was downloaded. Nacos 3.x can follow it with --then"
+                                .formatted(UpgradePolicy.STAGED_TARGETS)
+                        : "name nacos-server-VERSION.tar.gz, as it was downloaded";
+        findings.add(new Finding("", "nacos2-archive", archive + " " + fault, remedy));
         return Optional.empty();
     }
 

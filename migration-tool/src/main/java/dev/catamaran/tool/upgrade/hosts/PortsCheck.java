@@ -40,22 +40,15 @@ final class PortsCheck {
                 process.getOutputStream().write(call.script());
                 process.getOutputStream().flush();
             }
-            for (Map.Entry<RemoteHost, Facts> node : nodes.entrySet()) {
-                findings.addAll(
-                        judge(
-                                node.getKey(),
-                                node.getValue(),
-                                cluster,
-                                read(requireNonNull(running.get(node.getKey())))));
-                companionUnreachable(node.getKey()).ifPresent(findings::add);
+            for (Map.Entry<RemoteHost, Process> started : running.entrySet()) {
+                RemoteHost node = started.getKey();
+                Facts facts = requireNonNull(nodes.get(node));
+                findings.addAll(judge(node, facts, cluster, read(started.getValue())));
+                companionUnreachable(node).ifPresent(findings::add);
             }
         } catch (IOException e) {
             findings.add(
-                    new Finding(
-                            "",
-                            "ports-unchecked",
-                            String.valueOf(e.getMessage()),
-                            "repair that, and run the check again"));
+                    Finding.of("", "ports-unchecked", e, "repair that, and run the check again"));
         } finally {
             for (Process process : running.values()) {
                 end(process);
@@ -116,37 +109,35 @@ final class PortsCheck {
     private static List<Finding> judge(
             RemoteHost node, Facts facts, ClusterState cluster, Answer answer) {
         String address = node.host().address();
+        Member server = Member.parse(address).orElseThrow();
         List<Integer> needed = new ArrayList<>();
         if (!facts.text("pid").isEmpty()
                 && !cluster.node(address).runsRelease(NacosReleases::servesGrpc)) {
-            needed.addAll(List.of(port(address) + 1000, port(address) + 1001));
+            needed.addAll(List.of(server.port() + 1000, server.port() + 1001));
         }
-        String companion = node.file().companion().map(Node::address).orElse(address);
+        Member companion =
+                Member.parse(node.file().companion().map(Node::address).orElse(address))
+                        .orElseThrow();
         if (node.hasCompanion() && !facts.is("runs-catamaran-companion")) {
-            List.of(-1000, 0, 1000, 1001).forEach(offset -> needed.add(port(companion) + offset));
+            List.of(-1000, 0, 1000, 1001).forEach(offset -> needed.add(companion.port() + offset));
         }
         needed.retainAll(answer.inUse());
         List<Finding> findings = new ArrayList<>();
         if (!needed.isEmpty()) {
+            String also = node.hasCompanion() ? " or the companion " + companion : "";
             findings.add(
                     new Finding(
                             address,
                             "port-in-use",
                             "the next server%s needs %s, where a program listens"
-                                    .formatted(
-                                            node.hasCompanion()
-                                                    ? " or the companion " + companion
-                                                    : "",
-                                            needed),
+                                    .formatted(also, needed),
                             "end that program; for a port of the companion, give the companion"
                                     + " another address"));
         }
         List<String> blocked = new ArrayList<>(answer.unreachable());
-        if (!companion.equals(address)) {
+        if (!companion.equals(server)) {
             // no other server speaks raft with the companion
-            blocked.remove(
-                    companion.substring(0, companion.lastIndexOf(':') + 1)
-                            + (port(companion) - 1000));
+            blocked.remove(companion.raft());
         }
         if (!blocked.isEmpty()) {
             findings.add(
@@ -157,9 +148,5 @@ final class PortsCheck {
                             "open these ports between the nodes"));
         }
         return findings;
-    }
-
-    private static int port(String address) {
-        return Integer.parseInt(address.substring(address.lastIndexOf(':') + 1));
     }
 }

@@ -14,6 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** Turns the table of release differences and the evidence of use into findings. Pure. */
 public final class CallerImpact {
@@ -36,22 +37,15 @@ public final class CallerImpact {
         List<String> notes = new ArrayList<>();
         for (String key : accepted) {
             if (key.startsWith(CALLS_UNTIL) && cutoff(key).isEmpty()) {
+                String remedy = "write it as calls-until=2026-01-31T08:00:00Z";
                 findings.add(
                         new Finding(
-                                "",
-                                "calls-until",
-                                "--accept " + key + " names no time",
-                                "write it as calls-until=2026-01-31T08:00:00Z"));
+                                "", "calls-until", "--accept " + key + " names no time", remedy));
             }
         }
-        Usage usage =
-                new Usage(
-                        all.content(),
-                        all.calls().stream()
-                                .filter(call -> !isBeforeCutoff(call, accepted))
-                                .toList(),
-                        all.listeners(),
-                        all.authEnabled());
+        List<LoggedCall> open =
+                all.calls().stream().filter(call -> !isBeforeCutoff(call, accepted)).toList();
+        Usage usage = new Usage(all.content(), open, all.listeners(), all.authEnabled());
         if (targets.stream().allMatch(ReleaseDifferences.MEMBER::equals)) {
             notes.add(
                     "The target's release is unknown, so the callers were not checked against it."
@@ -77,14 +71,12 @@ public final class CallerImpact {
                 }
             }
         }
+        Predicate<Finding> isAccepted = one -> accepted.contains(one.check());
         findings.stream()
-                .filter(one -> accepted.contains(one.check()))
+                .filter(isAccepted)
                 .forEach(one -> notes.add("You have accepted that " + one.evidence() + "."));
         return new CheckResult(
-                findings.stream()
-                        .filter(one -> !accepted.contains(one.check()))
-                        .distinct()
-                        .toList(),
+                findings.stream().filter(isAccepted.negate()).distinct().toList(),
                 notes.stream().distinct().map(note -> CheckResult.CALLERS + note).toList());
     }
 
@@ -103,9 +95,10 @@ public final class CallerImpact {
         return PublicRoutes.of(call.method(), call.path(), call.parameters());
     }
 
-    /** The end of a remedy: how to go on with these calls in the log. */
-    static String howToGoOn(List<LoggedCall> calls, String check) {
-        return calls.stream()
+    /** A finding whose remedy ends with how to go on with these calls in the log. */
+    static Finding finding(String check, String evidence, String remedy, List<LoggedCall> calls) {
+        String once =
+                calls.stream()
                         .flatMap(call -> call.lastSeen().stream())
                         .max(Comparator.naturalOrder())
                         .map(
@@ -113,9 +106,12 @@ public final class CallerImpact {
                                         ". Once these calls have ended, add --accept "
                                                 + CALLS_UNTIL
                                                 + last)
-                        .orElse("")
-                + ". To upgrade regardless, add --accept "
-                + check;
+                        .orElse("");
+        return new Finding(
+                "",
+                check,
+                evidence,
+                remedy + once + ". To upgrade regardless, add --accept " + check);
     }
 
     private static boolean isBeforeCutoff(LoggedCall call, Set<String> accepted) {

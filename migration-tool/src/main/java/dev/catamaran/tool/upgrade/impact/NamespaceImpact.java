@@ -34,26 +34,19 @@ record NamespaceImpact(String from, String to, Usage usage) {
     private Optional<Finding> hiddenConfigs(String id) {
         List<Call> reads =
                 Call.all().stream()
-                        .filter(
-                                call ->
-                                        call.operation().equals("read")
-                                                && call.namespace().equals(id)
-                                                && call.reaches(from).equals(SEPARATE))
+                        .filter(call -> call.operation().equals("read"))
+                        .filter(call -> call.namespace().equals(id))
+                        .filter(call -> call.reaches(from).equals(SEPARATE))
                         .toList();
         List<ConfigKey> hidden =
                 usage.configsIn(id)
                         .filter(config -> reads.stream().anyMatch(read -> differs(read, config)))
                         .toList();
-        return hidden.isEmpty()
-                ? Optional.empty()
-                : Optional.of(
-                        new Finding(
-                                "",
-                                CHANGED,
-                                "Nacos %s takes the namespace ID %s for the default namespace, and so hides the configs stored under that ID: %s"
-                                        .formatted(to, id, Baseline.some(hidden)),
-                                remedyForHidden(id, hidden)
-                                        + CallerImpact.howToGoOn(List.of(), CHANGED)));
+        String evidence =
+                "Nacos %s takes the namespace ID %s for the default namespace, and so hides the configs stored under that ID: %s"
+                        .formatted(to, id, Baseline.some(hidden));
+        return CallerImpact.finding(CHANGED, evidence, remedyForHidden(id, hidden), List.of())
+                .when(!hidden.isEmpty());
     }
 
     private String remedyForHidden(String id, List<ConfigKey> hidden) {
@@ -85,20 +78,12 @@ record NamespaceImpact(String from, String to, Usage usage) {
                                         "take Nacos %s instead, which answers as today, or "
                                                 .formatted(other.to))
                         .orElse("");
-        return Optional.of(
-                new Finding(
-                        "",
-                        CHANGED,
-                        "on Nacos %s, the namespace ID %s names other configs in %s, which is called by %s"
-                                .formatted(
-                                        to,
-                                        id,
-                                        Baseline.some(
-                                                calls.stream().map(CallerImpact::route).toList()),
-                                        LoggedCall.describeCallers(calls)),
-                        otherTarget
-                                + "have these callers leave the namespace empty"
-                                + CallerImpact.howToGoOn(calls, CHANGED)));
+        String routes = Baseline.some(calls.stream().map(CallerImpact::route).toList());
+        String evidence =
+                "on Nacos %s, the namespace ID %s names other configs in %s, which is called by %s"
+                        .formatted(to, id, routes, LoggedCall.describeCallers(calls));
+        String remedy = otherTarget + "have these callers leave the namespace empty";
+        return Optional.of(CallerImpact.finding(CHANGED, evidence, remedy, calls));
     }
 
     private Optional<Finding> listeners(String id) {
@@ -106,29 +91,15 @@ record NamespaceImpact(String from, String to, Usage usage) {
                 usage.listeners().stream()
                         .filter(one -> one.config().namespace().equals(id) && differs(one))
                         .toList();
-        return affected.isEmpty()
-                ? Optional.empty()
-                : Optional.of(
-                        new Finding(
-                                "",
-                                CHANGED,
-                                "on Nacos %s, clients with the namespace ID %s get other content or no updates for %s. Listening now: %s"
-                                        .formatted(
-                                                to,
-                                                id,
-                                                Baseline.some(
-                                                        affected.stream()
-                                                                .map(Usage.Listener::config)
-                                                                .toList()),
-                                                String.join(
-                                                        "; ",
-                                                        Client.describe(
-                                                                affected.stream()
-                                                                        .map(Usage.Listener::client)
-                                                                        .toList()))),
-                                "put the configs that they need into the default namespace, and"
-                                        + " restart them with an empty namespace"
-                                        + CallerImpact.howToGoOn(List.of(), CHANGED)));
+        String configs = Baseline.some(affected.stream().map(Usage.Listener::config).toList());
+        List<Client> clients = affected.stream().map(Usage.Listener::client).toList();
+        String evidence =
+                "on Nacos %s, clients with the namespace ID %s get other content or no updates for %s. Listening now: %s"
+                        .formatted(to, id, configs, String.join("; ", Client.describe(clients)));
+        String remedy =
+                "put the configs that they need into the default namespace, and restart them with"
+                        + " an empty namespace";
+        return CallerImpact.finding(CHANGED, evidence, remedy, List.of()).when(!affected.isEmpty());
     }
 
     private boolean differs(LoggedCall logged) {
@@ -136,11 +107,8 @@ record NamespaceImpact(String from, String to, Usage usage) {
         if (api.isEmpty()) {
             return false;
         }
-        Call call =
-                new Call(
-                        logged.method().equals("POST") ? "write" : "read",
-                        api.get(),
-                        logged.namespace());
+        String operation = logged.method().equals("POST") ? "write" : "read";
+        Call call = new Call(operation, api.get(), logged.namespace());
         String group = logged.parameters().get("group");
         String dataId = logged.parameters().get("dataId");
         return (call.isWrite() || group == null || dataId == null || usage.content().isEmpty())

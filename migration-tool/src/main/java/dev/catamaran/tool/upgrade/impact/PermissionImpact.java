@@ -14,14 +14,15 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -76,13 +77,11 @@ record PermissionImpact(String from, String to, Usage usage) {
                         .sorted(Comparator.comparing(Permission::toString))
                         .toList();
         Map<String, Set<String>> rolesByUser = new TreeMap<>();
-        usage.rows(ContentKey.Type.ROLE)
-                .filter(row -> row.size() == 2)
-                .forEach(
-                        row ->
-                                rolesByUser
-                                        .computeIfAbsent(row.get(1), user -> new HashSet<>())
-                                        .add(row.get(0)));
+        for (List<String> row : usage.rows(ContentKey.Type.ROLE).toList()) {
+            if (row.size() == 2) {
+                rolesByUser.computeIfAbsent(row.get(1), user -> new HashSet<>()).add(row.get(0));
+            }
+        }
         Map<Set<String>, List<String>> usersByRoles = new LinkedHashMap<>();
         rolesByUser.forEach(
                 (user, roles) ->
@@ -113,10 +112,8 @@ record PermissionImpact(String from, String to, Usage usage) {
         Call list = new Call("list", "v1", "null");
         List<LoggedCall> calls =
                 usage.calls().stream()
-                        .filter(
-                                call ->
-                                        call.namespace().equals("null")
-                                                && PublicRoutes.isNaming(call.path()))
+                        .filter(call -> call.namespace().equals("null"))
+                        .filter(call -> PublicRoutes.isNaming(call.path()))
                         .toList();
         if (calls.isEmpty()
                 || !list.isAllowedBy("", from)
@@ -125,13 +122,11 @@ record PermissionImpact(String from, String to, Usage usage) {
                 || permissions.stream().anyMatch(one -> one.resource().startsWith("null:"))) {
             return Optional.empty();
         }
+        String evidence =
+                "on %s, permissions for the default namespace do not cover the services in the namespace null, which are used by %s"
+                        .formatted(server(), LoggedCall.describeCallers(calls));
         return Optional.of(
-                new Finding(
-                        "",
-                        LOST,
-                        "on %s, permissions for the default namespace do not cover the services in the namespace null, which are used by %s"
-                                .formatted(server(), LoggedCall.describeCallers(calls)),
-                        "give their role null:*:naming/*" + CallerImpact.howToGoOn(calls, LOST)));
+                CallerImpact.finding(LOST, evidence, "give their role null:*:naming/*", calls));
     }
 
     private Optional<Finding> lost(
@@ -140,61 +135,42 @@ record PermissionImpact(String from, String to, Usage usage) {
                 allowed(permission, useful, from)
                         .filter(
                                 call ->
-                                        held.stream()
-                                                .noneMatch(
-                                                        one ->
-                                                                one.allows(
-                                                                        call,
-                                                                        permission.scope(call),
-                                                                        to)))
+                                        !anyAllows(
+                                                held, Stream.of(call), permission.scope(call), to))
                         .toList();
-        return lost.isEmpty()
-                ? Optional.empty()
-                : Optional.of(
-                        new Finding(
-                                "",
-                                LOST,
-                                "on %s, %s no longer lets %s %s"
-                                        .formatted(
-                                                server(),
-                                                permission,
-                                                Baseline.some(users),
-                                                Baseline.some(lost)),
-                                "give that role "
-                                        + grants(permission, lost, to)
-                                        + (lost.stream().anyMatch(this::reachesSeparateConfigs)
-                                                ? ". That also opens the default namespace's own"
-                                                      + " configs to the role, unless you narrow it"
-                                                      + " to :GROUP:config/DATA_ID"
-                                                        + LISTENERS
-                                                : "")
-                                        + CallerImpact.howToGoOn(List.of(), LOST)));
+        if (lost.isEmpty()) {
+            return Optional.empty();
+        }
+        String evidence =
+                "on %s, %s no longer lets %s %s"
+                        .formatted(server(), permission, Baseline.some(users), Baseline.some(lost));
+        String remedy = "give that role " + grants(permission, lost, to);
+        if (lost.stream().anyMatch(this::reachesSeparateConfigs)) {
+            remedy +=
+                    ". That also opens the default namespace's own configs to the role, unless you"
+                            + " narrow it to :GROUP:config/DATA_ID"
+                            + LISTENERS;
+        }
+        return Optional.of(CallerImpact.finding(LOST, evidence, remedy, List.of()));
+    }
+
+    private static boolean anyAllows(
+            List<Permission> held, Stream<Call> calls, String scope, String release) {
+        return calls.anyMatch(
+                call -> held.stream().anyMatch(one -> one.allows(call, scope, release)));
     }
 
     /** A right that a user already has by another protocol or spelling is not new. */
     private Optional<Finding> widened(
             Permission permission, List<Permission> held, List<String> users) {
         List<Call> before = inDefaultNamespace(from);
-        List<String> gained =
-                allowed(permission, inDefaultNamespace(to), to)
-                        .filter(
-                                call ->
-                                        before.stream()
-                                                .filter(old -> right(old).equals(right(call)))
-                                                .noneMatch(
-                                                        old ->
-                                                                held.stream()
-                                                                        .anyMatch(
-                                                                                one ->
-                                                                                        one.allows(
-                                                                                                old,
-                                                                                                permission
-                                                                                                        .scope(
-                                                                                                                call),
-                                                                                                from))))
-                        .map(PermissionImpact::right)
-                        .distinct()
-                        .toList();
+        Set<String> gained = new LinkedHashSet<>();
+        for (Call call : allowed(permission, inDefaultNamespace(to), to).toList()) {
+            Stream<Call> alike = before.stream().filter(old -> right(old).equals(right(call)));
+            if (!anyAllows(held, alike, permission.scope(call), from)) {
+                gained.add(right(call));
+            }
+        }
         if (gained.isEmpty() || namesOnePublicConfig(permission)) {
             return Optional.empty();
         }
@@ -212,33 +188,27 @@ record PermissionImpact(String from, String to, Usage usage) {
                     "public:GROUP:config/DATA_ID for each config under the ID public that the role needs (%s)"
                             .formatted(Baseline.some(separate)));
         }
-        return Optional.of(
-                new Finding(
-                        "",
-                        WIDENED,
-                        "on %s, %s also lets %s %s in the default namespace"
-                                .formatted(
-                                        server(),
-                                        permission,
-                                        Baseline.some(users),
-                                        String.join(", ", gained)),
-                        (replacements.isEmpty()
-                                        ? "delete that permission"
-                                        : "replace that permission with "
-                                                + String.join(" and ", replacements)
-                                                + ". Add the new ones first")
-                                + (keepsConfigs ? LISTENERS : "")
-                                + CallerImpact.howToGoOn(List.of(), WIDENED)));
+        String evidence =
+                "on %s, %s also lets %s %s in the default namespace"
+                        .formatted(
+                                server(),
+                                permission,
+                                Baseline.some(users),
+                                String.join(", ", gained));
+        String remedy =
+                replacements.isEmpty()
+                        ? "delete that permission"
+                        : "replace that permission with %s. Add the new ones first"
+                                .formatted(String.join(" and ", replacements));
+        remedy += keepsConfigs ? LISTENERS : "";
+        return Optional.of(CallerImpact.finding(WIDENED, evidence, remedy, List.of()));
     }
 
     /** Such a permission follows its config when Nacos 3.x merges the two namespaces. */
     private boolean namesOnePublicConfig(Permission permission) {
         return allowed(permission, CALLS, from).anyMatch(this::reachesSeparateConfigs)
                 && usage.configsIn(ConfigKey.PUBLIC)
-                        .map(
-                                config ->
-                                        "public:%s:config/%s"
-                                                .formatted(config.group(), config.dataId()))
+                        .map(config -> "public:" + config.group() + ":config/" + config.dataId())
                         .anyMatch(permission.resource()::equals);
     }
 
@@ -264,17 +234,14 @@ record PermissionImpact(String from, String to, Usage usage) {
                             prefix + ":" + permission.scope(call), resource -> new TreeSet<>())
                     .add(actionOf(call));
         }
-        return actions.entrySet().stream()
-                .map(
-                        one ->
-                                "%s (%s)"
-                                        .formatted(
-                                                one.getKey(),
-                                                PublicRoutes.grant(
-                                                        permission.role(),
-                                                        one.getKey(),
-                                                        String.join("", one.getValue()))))
-                .collect(Collectors.joining(" and "));
+        StringJoiner grants = new StringJoiner(" and ");
+        for (Map.Entry<String, Set<String>> one : actions.entrySet()) {
+            String grant =
+                    PublicRoutes.grant(
+                            permission.role(), one.getKey(), String.join("", one.getValue()));
+            grants.add(one.getKey() + " (" + grant + ")");
+        }
+        return grants.toString();
     }
 
     private String server() {

@@ -1,14 +1,16 @@
 package dev.catamaran.tool.upgrade.impact;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toList;
+
 import dev.catamaran.tool.live.nacos.replay.PublicRoutes;
 import dev.catamaran.tool.release.ReleaseDifferences;
 import dev.catamaran.tool.upgrade.callers.LoggedCall;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /** Finds logged calls of routes that the target has removed or protects more strictly. */
 record RouteImpact(String from, String to, Usage usage) {
@@ -22,42 +24,31 @@ record RouteImpact(String from, String to, Usage usage) {
 
     List<Finding> findings() {
         List<Finding> findings = new ArrayList<>();
-        callsByRoute()
-                .forEach(
-                        (route, calls) -> {
-                            if (isRemoved(route) && blocks(route, calls)) {
-                                findings.add(
-                                        new Finding(
-                                                "",
-                                                REMOVED,
-                                                describe("does not serve", route, calls),
-                                                "have these callers use "
-                                                        + PublicRoutes.replacement(route, to)
-                                                        + CallerImpact.howToGoOn(calls, REMOVED)));
-                            }
-                        });
+        for (List<LoggedCall> calls : callsByRoute()) {
+            String route = CallerImpact.route(calls.get(0));
+            if (isRemoved(route) && blocks(route, calls)) {
+                String evidence = describe("does not serve", route, calls);
+                String remedy = "have these callers use " + PublicRoutes.replacement(route, to);
+                findings.add(CallerImpact.finding(REMOVED, evidence, remedy, calls));
+            }
+        }
         return findings;
     }
 
     /** A stricter route is only a note, because the log does not tell who was logged in. */
     List<String> notes() {
         List<String> notes = new ArrayList<>();
-        callsByRoute()
-                .forEach(
-                        (route, calls) -> {
-                            int before = access(route, from);
-                            int after = access(route, to);
-                            if (isRemoved(route) && !blocks(route, calls)) {
-                                notes.add(describe("does not serve", route, calls) + ".");
-                            } else if (usage.authEnabled() && before >= 0 && after > before) {
-                                String login =
-                                        ACCESS.get(after).equals("admin")
-                                                ? "an admin's login"
-                                                : "a login";
-                                notes.add(
-                                        describe("requires " + login + " for", route, calls) + ".");
-                            }
-                        });
+        for (List<LoggedCall> calls : callsByRoute()) {
+            String route = CallerImpact.route(calls.get(0));
+            int before = access(route, from);
+            int after = access(route, to);
+            if (isRemoved(route) && !blocks(route, calls)) {
+                notes.add(describe("does not serve", route, calls) + ".");
+            } else if (usage.authEnabled() && before >= 0 && after > before) {
+                String login = ACCESS.get(after).equals("admin") ? "an admin's login" : "a login";
+                notes.add(describe("requires " + login + " for", route, calls) + ".");
+            }
+        }
         return notes;
     }
 
@@ -86,10 +77,9 @@ record RouteImpact(String from, String to, Usage usage) {
                         LoggedCall.describeCallers(calls));
     }
 
-    private Map<String, List<LoggedCall>> callsByRoute() {
+    private Collection<List<LoggedCall>> callsByRoute() {
         return usage.calls().stream()
-                .collect(
-                        Collectors.groupingBy(
-                                CallerImpact::route, TreeMap::new, Collectors.toList()));
+                .collect(groupingBy(CallerImpact::route, TreeMap::new, toList()))
+                .values();
     }
 }

@@ -274,11 +274,8 @@ final class KubernetesCheck {
             set.tryTemplate(templates.interim(first, file.hasMembers()).template());
             set.tryTemplate(templates.nacos2(first).template());
         } catch (IOException e) {
-            add(
-                    "",
-                    "change-refused",
-                    String.valueOf(e.getMessage()),
-                    "let the cluster's policies allow that");
+            findings.add(
+                    Finding.of("", "change-refused", e, "let the cluster's policies allow that"));
         }
         for (JsonNode service : templates.workload().ownServices(api.list(Kind.SERVICE))) {
             try {

@@ -33,12 +33,10 @@ public record KubernetesInit(
 
     @Override
     public Finding unreadable(IOException failure) {
-        return new Finding(
-                "",
-                "kubernetes",
-                String.valueOf(failure.getMessage()),
-                "make kubectl get and kubectl exec work for %s, and name its namespace with --namespace"
-                        .formatted(name));
+        String remedy =
+                "make kubectl get and kubectl exec work for %s, and name its namespace with"
+                        + " --namespace";
+        return Finding.of("", "kubernetes", failure, remedy.formatted(name));
     }
 
     @Override

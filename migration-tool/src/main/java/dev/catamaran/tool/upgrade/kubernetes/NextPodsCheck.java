@@ -270,10 +270,8 @@ final class NextPodsCheck {
         } catch (IOException e) {
             // the old pod's share is freed first, which only the sum knows
             if (!String.valueOf(e.getMessage()).contains("exceeded quota")) {
-                add(
-                        "pod-refused",
-                        String.valueOf(e.getMessage()),
-                        "let the namespace's policies and LimitRanges allow that pod");
+                String remedy = "let the namespace's policies and LimitRanges allow that pod";
+                findings.add(Finding.of("", "pod-refused", e, remedy));
             }
             return pod;
         }

@@ -42,7 +42,10 @@ final class WorkloadFindings {
         all.controllers(objects.list(Kind.AUTOSCALER));
         all.networkPolicies(objects.list(Kind.NETWORK_POLICY));
         all.shape();
-        all.images(target);
+        Stream.of(target.image(), target.nacos2Image())
+                .filter(ImageName::floats)
+                .map(ImageName::floatingFinding)
+                .forEach(all.findings::add);
         if (objects.find(Kind.DISRUPTION_BUDGET, "").isEmpty()) {
             all.add(
                     "kubernetes-version",
@@ -167,11 +170,7 @@ final class WorkloadFindings {
         unsupported(
                 Stream.of(pod, nacos)
                         .map(one -> one.path("securityContext"))
-                        .anyMatch(
-                                context ->
-                                        context.path("runAsUser").asInt(0) != 0
-                                                || context.path("readOnlyRootFilesystem")
-                                                        .asBoolean(false)),
+                        .anyMatch(WorkloadFindings::restricts),
                 "does not run Nacos as root in a writable container, as the images need");
         for (JsonNode mount : nacos.path("volumeMounts")) {
             String path = Workload.mountPath(mount);
@@ -181,15 +180,9 @@ final class WorkloadFindings {
         }
     }
 
-    private void images(Kubernetes target) {
-        for (String next : List.of(target.image(), target.nacos2Image())) {
-            if (ImageName.floats(next)) {
-                add(
-                        "floating-image",
-                        next + " may become another release at the next pull",
-                        "name the image with a version as its tag, or with a digest");
-            }
-        }
+    private static boolean restricts(JsonNode securityContext) {
+        return securityContext.path("runAsUser").asInt(0) != 0
+                || securityContext.path("readOnlyRootFilesystem").asBoolean(false);
     }
 
     private void unsupported(boolean applies, String what) {

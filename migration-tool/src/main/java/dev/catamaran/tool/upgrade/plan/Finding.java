@@ -20,6 +20,16 @@ public record Finding(String node, String check, String evidence, String remedy)
                 + " catamaran bridge. Only a cluster of 1.x can also be upgraded with commands of"
                 + " your own; see catamaran upgrade init --help";
 
+    /** The finding whose evidence is a failure's message. */
+    public static Finding of(String node, String check, Exception failure, String remedy) {
+        return new Finding(node, check, String.valueOf(failure.getMessage()), remedy);
+    }
+
+    /** This finding, if the condition holds. */
+    public Optional<Finding> when(boolean applies) {
+        return applies ? Optional.of(this) : Optional.empty();
+    }
+
     public String text() {
         return problem() + "\n    Do: " + remedy;
     }
@@ -30,14 +40,10 @@ public record Finding(String node, String check, String evidence, String remedy)
 
     /** Refuses the releases given to {@code upgrade init} where the way passes none. */
     public static Optional<Finding> ofVia(Way way, List<String> via) {
-        return via.isEmpty() || way == Way.ROLLING
-                ? Optional.empty()
-                : Optional.of(
-                        new Finding(
-                                "",
-                                "no-way",
-                                "only a cluster of 2.x passes other releases",
-                                "leave out --via. To take a cluster of 1.x to 3.x, name 2.5 as the"
-                                        + " target, and 3.x with --then"));
+        String remedy =
+                "leave out --via. To take a cluster of 1.x to 3.x, name 2.5 as the target, and 3.x"
+                        + " with --then";
+        return new Finding("", "no-way", "only a cluster of 2.x passes other releases", remedy)
+                .when(!via.isEmpty() && way != Way.ROLLING);
     }
 }

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -47,43 +48,40 @@ public record NodeSettings(
             Set<String> accepted) {
         List<Finding> findings = new ArrayList<>();
         Set<String> notes = new TreeSet<>();
-        nodes.forEach(
-                (address, node) -> {
-                    node.findings.forEach(problem -> findings.add(problem.at(address)));
-                    for (String note : node.notes) {
-                        boolean ofAll =
-                                note.startsWith(SecurityNotes.PREFIX)
-                                        && nodes.values().stream()
-                                                .allMatch(other -> other.notes.contains(note));
-                        notes.add(ofAll ? note : address + ": " + note);
-                    }
-                    for (Setting setting : node.settings) {
-                        String fate =
-                                "%s (%s) is %s: %s"
-                                        .formatted(
-                                                setting.key(),
-                                                setting.source(),
-                                                setting.fate().name().toLowerCase(Locale.ROOT),
-                                                setting.effect());
-                        if (setting.needsAccept() && !accepted.contains(setting.key())) {
-                            findings.add(
-                                    new Finding(
-                                            address,
-                                            "setting-dropped",
-                                            fate,
-                                            "if you can do without it, add --accept "
-                                                    + setting.key()));
-                        } else if (setting.fate() == Setting.Fate.DROPPED
-                                || setting.fate() == Setting.Fate.RENAMED) {
-                            notes.add(fate);
-                        }
-                    }
-                });
-        findings.addAll(difference(nodes, "login switch", node -> Boolean.toString(node.logins)));
+        for (Map.Entry<String, NodeSettings> entry : nodes.entrySet()) {
+            String address = entry.getKey();
+            NodeSettings node = entry.getValue();
+            node.findings.forEach(problem -> findings.add(problem.at(address)));
+            for (String note : node.notes) {
+                boolean ofAll =
+                        note.startsWith(SecurityNotes.PREFIX)
+                                && nodes.values().stream()
+                                        .allMatch(other -> other.notes.contains(note));
+                notes.add(ofAll ? note : address + ": " + note);
+            }
+            for (Setting setting : node.settings) {
+                String fate =
+                        "%s (%s) is %s: %s"
+                                .formatted(
+                                        setting.key(),
+                                        setting.source(),
+                                        setting.fate().name().toLowerCase(Locale.ROOT),
+                                        setting.effect());
+                if (setting.needsAccept() && !accepted.contains(setting.key())) {
+                    String remedy = "if you can do without it, add --accept " + setting.key();
+                    findings.add(new Finding(address, "setting-dropped", fate, remedy));
+                } else if (setting.fate() == Setting.Fate.DROPPED
+                        || setting.fate() == Setting.Fate.RENAMED) {
+                    notes.add(fate);
+                }
+            }
+        }
+        difference(nodes, "login switch", NodeSettings::logins).ifPresent(findings::add);
         Set<String> names = new TreeSet<>();
         nodes.values().forEach(node -> names.addAll(node.digests.keySet()));
         for (String name : names) {
-            findings.addAll(difference(nodes, name, node -> node.digests.getOrDefault(name, "")));
+            difference(nodes, name, node -> node.digests.getOrDefault(name, ""))
+                    .ifPresent(findings::add);
         }
         boolean logins = nodes.values().stream().anyMatch(NodeSettings::logins);
         if (logins && !hasLogin) {
@@ -104,12 +102,8 @@ public record NodeSettings(
             if (accepted.contains(OPEN_ADMIN_API)) {
                 notes.add(SecurityNotes.PREFIX + open + ". Turning logins on closes both.");
             } else {
-                findings.add(
-                        new Finding(
-                                "",
-                                OPEN_ADMIN_API,
-                                open,
-                                "turn logins on first, or add --accept " + OPEN_ADMIN_API));
+                String remedy = "turn logins on first, or add --accept " + OPEN_ADMIN_API;
+                findings.add(new Finding("", OPEN_ADMIN_API, open, remedy));
             }
         }
         List<String> all = new ArrayList<>(notes);
@@ -120,26 +114,16 @@ public record NodeSettings(
         return new CheckResult(findings, all, List.of(), List.of(), derby, Map.of());
     }
 
-    private static List<Finding> difference(
-            Map<String, NodeSettings> nodes, String name, Function<NodeSettings, String> value) {
-        Map<String, List<String>> groups = new LinkedHashMap<>();
+    private static Optional<Finding> difference(
+            Map<String, NodeSettings> nodes, String name, Function<NodeSettings, ?> value) {
+        Map<Object, List<String>> groups = new LinkedHashMap<>();
         nodes.forEach(
                 (address, node) ->
                         groups.computeIfAbsent(value.apply(node), key -> new ArrayList<>())
                                 .add(address));
-        return groups.size() < 2
-                ? List.of()
-                : List.of(
-                        new Finding(
-                                "",
-                                "settings-differ",
-                                "the %s differs between %s"
-                                        .formatted(
-                                                name,
-                                                groups.values().stream()
-                                                        .map(Object::toString)
-                                                        .collect(joining(" and "))),
-                                "give every server the same one, and restart those that you"
-                                        + " change"));
+        String sides = groups.values().stream().map(Object::toString).collect(joining(" and "));
+        String evidence = "the %s differs between %s".formatted(name, sides);
+        String remedy = "give every server the same one, and restart those that you change";
+        return new Finding("", "settings-differ", evidence, remedy).when(groups.size() > 1);
     }
 }

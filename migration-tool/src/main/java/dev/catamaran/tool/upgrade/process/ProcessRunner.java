@@ -79,12 +79,13 @@ public record ProcessRunner(UpgradeFile file, Path directory, Path folder)
                 .map(MatchResult::group)
                 .distinct()
                 .sorted()
+                .map(name -> "a command still holds " + name)
                 .map(
-                        name ->
+                        why ->
                                 new Finding(
                                         "",
                                         "placeholder",
-                                        "a command still holds " + name,
+                                        why,
                                         "write the image's name in its place"))
                 .forEach(findings::add);
         for (String address : file.addresses()) {
