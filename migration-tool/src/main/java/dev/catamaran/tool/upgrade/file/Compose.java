@@ -1,6 +1,5 @@
 package dev.catamaran.tool.upgrade.file;
 
-import dev.catamaran.registry.settings.SavedText;
 import dev.catamaran.tool.model.Member;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -36,43 +35,26 @@ public record Compose(
             throws InvalidFileException {
         Map<String, String> services = new LinkedHashMap<>();
         for (YamlValue item : listed.list("a list of servers")) {
-            YamlValue named = required(item, List.of("address", "service"), "service");
-            String service = text(named, NAME, "the name of its service");
+            item.map(List.of("address", "service"));
+            YamlValue named = item.required("service");
+            String service = named.text(NAME, "the name of its service");
             if (services.containsValue(service)) {
                 throw named.wrong(service + " is another node's service. Each stands once.");
             }
             services.put(nodes.get(services.size()).address(), service);
         }
+        value.map(KEYS);
         List<String> files = new ArrayList<>();
-        for (YamlValue file : required(value, KEYS, "files").list("a list of Compose files")) {
-            files.add(text(file, PATH, "a path"));
+        for (YamlValue file : value.required("files").list("a list of Compose files")) {
+            files.add(file.path());
         }
         return new Compose(
-                text(required(value, KEYS, "project"), NAME, "the name of the Compose project"),
+                value.required("project").text(NAME, "the name of the Compose project"),
                 List.copyOf(files),
-                text(required(value, KEYS, "dir"), PATH, "a path"),
-                text(required(value, KEYS, "image"), IMAGE, "an image, as NAME:TAG"),
-                text(required(value, KEYS, "nacos2-image"), IMAGE, "an image, as NAME:TAG"),
+                value.required("dir").path(),
+                value.required("image").image(),
+                value.required("nacos2-image").image(),
                 services);
-    }
-
-    static YamlValue required(YamlValue parent, List<String> keys, String key)
-            throws InvalidFileException {
-        YamlValue value = parent.map(keys).get(key);
-        if (value == null) {
-            throw parent.wrong(
-                    "the key %s is missing. catamaran upgrade init writes it.".formatted(key));
-        }
-        return value;
-    }
-
-    static String text(YamlValue value, String form, String expected) throws InvalidFileException {
-        if (value.isNull() || !value.text().matches(form)) {
-            throw value.wrong(
-                    "'%s' cannot be used. Write %s."
-                            .formatted(SavedText.visible(value.text()), expected));
-        }
-        return value.text();
     }
 
     @Override

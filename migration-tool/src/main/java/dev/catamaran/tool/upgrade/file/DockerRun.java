@@ -1,8 +1,5 @@
 package dev.catamaran.tool.upgrade.file;
 
-import static dev.catamaran.tool.upgrade.file.Compose.required;
-import static dev.catamaran.tool.upgrade.file.Compose.text;
-
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,17 +29,12 @@ public record DockerRun(
             throws InvalidFileException {
         Map<String, Location> containers = new LinkedHashMap<>();
         for (YamlValue item : listed.list("a list of servers")) {
-            YamlValue named = required(item, NODE_KEYS, "container");
             YamlValue ssh = item.map(NODE_KEYS).get("ssh");
+            YamlValue named = item.required("container");
             Location location =
                     new Location(
-                            text(named, Compose.NAME, "the name of its container"),
-                            ssh == null
-                                    ? ""
-                                    : text(
-                                            ssh,
-                                            "\\w[\\w.@:%-]*",
-                                            "USER@HOST, or a host of ssh's config"));
+                            named.text(Compose.NAME, "the name of its container"),
+                            ssh == null ? "" : ssh.text(HostsReader.SSH, HostsReader.SSH_HINT));
             if (containers.containsValue(location)) {
                 throw named.wrong(
                         location.name + " is another node's container. Each stands once.");
@@ -51,12 +43,10 @@ public record DockerRun(
         }
         YamlValue config = value.map(KEYS).get("ssh-config");
         return new DockerRun(
-                text(required(value, KEYS, "dir"), Compose.PATH, "a path"),
-                text(required(value, KEYS, "image"), Compose.IMAGE, "an image, as NAME:TAG"),
-                text(required(value, KEYS, "nacos2-image"), Compose.IMAGE, "an image, as NAME:TAG"),
-                config == null
-                        ? Optional.empty()
-                        : Optional.of(text(config, Compose.PATH, "a path")),
+                value.required("dir").path(),
+                value.required("image").image(),
+                value.required("nacos2-image").image(),
+                config == null ? Optional.empty() : Optional.of(config.path()),
                 containers);
     }
 

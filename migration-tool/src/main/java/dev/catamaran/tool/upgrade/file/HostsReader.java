@@ -19,6 +19,9 @@ final class HostsReader {
     private static final String PATH = "(?U)(/(?!\\.\\.?(/|$))[\\w.+@-]+){1,40}";
     private static final String PATH_HINT = "an absolute path of letters, digits and . _ + @ -";
 
+    static final String SSH = "\\w[\\w.@:%-]*";
+    static final String SSH_HINT = "USER@HOST, or a host of ssh's config";
+
     private HostsReader() {}
 
     static Hosts read(YamlValue root, Map<String, YamlValue> keys, YamlValue list, List<Node> nodes)
@@ -46,16 +49,13 @@ final class HostsReader {
     }
 
     private static Host host(YamlValue item, String address) throws InvalidFileException {
+        item.map(KEYS);
         String heap = value(item, "heap", "(?i)[1-9]\\d{0,5}[mg]", "a size such as 2g or 512m");
         int amount = Integer.parseInt(heap.substring(0, heap.length() - 1));
         Host host =
                 new Host(
                         address,
-                        value(
-                                item,
-                                "ssh",
-                                "\\w[\\w.@:%-]*",
-                                "USER@HOST, or a host of ssh's config"),
+                        value(item, "ssh", SSH, SSH_HINT),
                         value(item, "home", PATH, PATH_HINT),
                         value(item, "user", "\\w[\\w.-]*", "a user's name"),
                         value(item, "unit", "none|\\w[\\w.@-]*", "a systemd unit, or none"),
@@ -74,10 +74,7 @@ final class HostsReader {
 
     private static String value(YamlValue item, String key, String form, String expected)
             throws InvalidFileException {
-        YamlValue value = item.map(KEYS).get(key);
-        if (value == null) {
-            throw item.wrong("the key %s is missing. Write %s.".formatted(key, expected));
-        }
+        YamlValue value = item.required(key, "Write " + expected + ".");
         String text = value.text().replaceAll("(?<=.)/+$", "");
         if (!text.matches(form)) {
             throw value.wrong(

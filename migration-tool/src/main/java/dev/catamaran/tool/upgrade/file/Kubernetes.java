@@ -1,8 +1,5 @@
 package dev.catamaran.tool.upgrade.file;
 
-import static dev.catamaran.tool.upgrade.file.Compose.required;
-import static dev.catamaran.tool.upgrade.file.Compose.text;
-
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -58,19 +55,17 @@ public record Kubernetes(
         Kubernetes read =
                 new Kubernetes(
                         optional(keys, "context", "[^\\p{Cntrl}]*", "a context of kubectl"),
-                        text(required(value, KEYS, "namespace"), NAME, "a namespace"),
-                        text(
-                                required(value, KEYS, isDeployment ? "deployment" : "statefulset"),
-                                NAME,
-                                "its name"),
+                        value.required("namespace").text(NAME, "a namespace"),
+                        value.required(isDeployment ? "deployment" : "statefulset")
+                                .text(NAME, "its name"),
                         isDeployment,
-                        text(required(value, KEYS, "container"), NAME, "a container's name"),
+                        value.required("container").text(NAME, "a container's name"),
                         optional(keys, "storage-class", "[a-z0-9.-]*", "a StorageClass's name"),
                         optional(
                                 keys, "storage-size", "[1-9]\\d{0,5}[MGT]i", "a size such as 20Gi"),
-                        text(required(value, KEYS, "dir"), Compose.PATH, "a path"),
-                        image(value, "image"),
-                        image(value, "nacos2-image"));
+                        value.required("dir").path(),
+                        value.required("image").image(),
+                        value.required("nacos2-image").image());
         for (Node node : nodes) {
             if (!node.address().matches(read.workload + "-\\d+\\.[\\w.-]+:\\d+")
                     || !domain(node.address()).equals(domain(nodes.get(0).address()))) {
@@ -82,15 +77,11 @@ public record Kubernetes(
         return read;
     }
 
-    private static String image(YamlValue value, String key) throws InvalidFileException {
-        return text(required(value, KEYS, key), Compose.IMAGE, "an image, as NAME:TAG");
-    }
-
     private static String optional(
             Map<String, YamlValue> keys, String key, String form, String expected)
             throws InvalidFileException {
         YamlValue value = keys.get(key);
-        return value == null || value.isNull() ? "" : text(value, form, expected);
+        return value == null || value.isNull() ? "" : value.text(form, expected);
     }
 
     /** The pod of a node. */

@@ -55,24 +55,6 @@ public final class UpgradeFileReader {
                     "docker",
                     "kubernetes");
 
-    /** The platform to which each key belongs that not all platforms have. */
-    private static final Map<String, String> PLATFORM_OF_KEY =
-            Map.of(
-                    "commands",
-                    "commands",
-                    "nacos2",
-                    "hosts",
-                    "ssh-config",
-                    "hosts",
-                    "layout",
-                    "hosts",
-                    "compose",
-                    "compose",
-                    "docker",
-                    "docker",
-                    "kubernetes",
-                    "kubernetes");
-
     private static final Map<String, Way> WAY_OF_KEY =
             new TreeMap<>(Map.of("companion", Way.STAGED, "via", Way.ROLLING));
 
@@ -102,39 +84,29 @@ public final class UpgradeFileReader {
     public static UpgradeFile parse(String name, String text) throws InvalidFileException {
         YamlValue root = YamlValue.parse(name, text);
         Map<String, YamlValue> keys = root.map(KEYS);
-        YamlValue listed = required(root, keys, "nodes", "List the cluster's servers.");
+        YamlValue listed = root.required("nodes", "List the cluster's servers.");
         Way way = way(keys);
         List<Node> nodes = nodes(listed, way);
-        Optional<Node> companion =
-                way != Way.STAGED
-                        ? Optional.empty()
-                        : companion(
-                                required(
-                                        root,
-                                        keys,
-                                        "companion",
-                                        "Give its address, or none if the cluster uses neither"
-                                                + " configuration nor logins."),
-                                nodes);
+        Optional<Node> companion = way == Way.STAGED ? companion(root, nodes) : Optional.empty();
         Optional<Deployment> deployment = deployment(root, keys, listed, nodes);
         if (deployment.orElse(null) instanceof Hosts hosts
                 && companion.isPresent()
                 && hosts.at(companion.get().address()).isEmpty()) {
-            throw required(root, keys, "companion", "")
+            throw root.required("companion")
                     .wrong(
                             "the companion runs on a node. Give it the host of one, and another"
                                     + " port.");
         }
         Map<CommandName, List<List<String>>> commands = new EnumMap<>(CommandName.class);
         if (deployment.isEmpty() && way != Way.STAGED) {
-            throw required(root, keys, "way", "")
+            throw root.required("way")
                     .wrong(
                             "your own commands serve only the staged way. Write the file with"
                                     + " catamaran upgrade init --ssh, --compose or --statefulset.");
         }
         if (deployment.isEmpty()) {
             YamlValue section =
-                    required(root, keys, "commands", "catamaran upgrade init writes examples.");
+                    root.required("commands", "catamaran upgrade init writes examples.");
             commands.putAll(
                     commands(section, one -> !one.isHook() && !one.isOfSwap(), nodes, companion));
         }
@@ -164,8 +136,7 @@ public final class UpgradeFileReader {
         return value == null
                 ? UpgradeFile.DEFAULT_RATE_LIMIT
                 : Integer.parseInt(
-                        Compose.text(
-                                value, "[1-9]\\d{2,4}", "the calls per second, from 100 to 99999"));
+                        value.text("[1-9]\\d{2,4}", "the calls per second, from 100 to 99999"));
     }
 
     private static Optional<String> then(
@@ -190,8 +161,8 @@ public final class UpgradeFileReader {
     private static String release(YamlValue value, Optional<Deployment> deployment)
             throws InvalidFileException {
         return deployment.orElse(null) instanceof Hosts
-                ? Compose.text(value, Compose.PATH, "the path of an archive")
-                : Compose.text(value, Compose.IMAGE, "an image, as NAME:TAG");
+                ? value.text(Compose.PATH, "the path of an archive")
+                : value.image();
     }
 
     /** Reads a switch that only a platform with a packet filter can turn on. */
@@ -254,7 +225,12 @@ public final class UpgradeFileReader {
                         "kubernetes",
                         "docker");
         for (Map.Entry<String, YamlValue> key : keys.entrySet()) {
-            String owner = PLATFORM_OF_KEY.getOrDefault(key.getKey(), platform);
+            String owner =
+                    switch (key.getKey()) {
+                        case "nacos2", "ssh-config", "layout" -> "hosts";
+                        case "commands", "compose", "docker", "kubernetes" -> key.getKey();
+                        default -> platform;
+                    };
             if (!owner.equals(platform)) {
                 throw key.getValue()
                         .wrong(
@@ -262,18 +238,13 @@ public final class UpgradeFileReader {
                                         .formatted(owner));
             }
         }
-        String advice = "catamaran upgrade init writes it.";
+
         return switch (platform) {
             case "hosts" -> Optional.of(HostsReader.read(root, keys, listed, nodes));
-            case "compose" ->
-                    Optional.of(
-                            Compose.read(required(root, keys, platform, advice), listed, nodes));
-            case "docker" ->
-                    Optional.of(
-                            DockerRun.read(required(root, keys, platform, advice), listed, nodes));
+            case "compose" -> Optional.of(Compose.read(root.required(platform), listed, nodes));
+            case "docker" -> Optional.of(DockerRun.read(root.required(platform), listed, nodes));
             case "kubernetes" ->
-                    Optional.of(
-                            Kubernetes.read(required(root, keys, platform, advice), listed, nodes));
+                    Optional.of(Kubernetes.read(root.required(platform), listed, nodes));
             default -> Optional.empty();
         };
     }
@@ -286,16 +257,6 @@ public final class UpgradeFileReader {
             throw value.wrong("write %s or %s.".formatted(usual, String.join(" or ", others)));
         }
         return text;
-    }
-
-    private static YamlValue required(
-            YamlValue parent, Map<String, YamlValue> keys, String key, String advice)
-            throws InvalidFileException {
-        YamlValue value = keys.get(key);
-        if (value == null) {
-            throw parent.wrong("the key " + key + " is missing. " + advice);
-        }
-        return value;
     }
 
     private static List<Node> nodes(YamlValue list, Way way) throws InvalidFileException {
@@ -316,15 +277,19 @@ public final class UpgradeFileReader {
         return nodes;
     }
 
-    private static Optional<Node> companion(YamlValue value, List<Node> nodes)
+    private static Optional<Node> companion(YamlValue root, List<Node> nodes)
             throws InvalidFileException {
+        String advice =
+                "Give its address, or none if the cluster uses neither configuration nor logins.";
+        YamlValue value = root.required("companion", advice);
         boolean none = !value.isMap() && value.text().equalsIgnoreCase("none");
         return none ? Optional.empty() : Optional.of(node(value, nodes));
     }
 
     private static Node node(YamlValue item, List<Node> others) throws InvalidFileException {
         Map<String, YamlValue> keys = item.isMap() ? item.map() : Map.of("address", item);
-        YamlValue written = required(item, keys, "address", "Write it as in cluster.conf.");
+        YamlValue written =
+                item.isMap() ? item.required("address", "Write it as in cluster.conf.") : item;
         String text = written.text();
         Optional<Member> member =
                 Member.parse(text).filter(parsed -> !parsed.host().startsWith("-"));
@@ -449,11 +414,7 @@ public final class UpgradeFileReader {
                             case COMPANION -> companion.stream().toList();
                         };
                 YamlValue value =
-                        required(
-                                section,
-                                keys,
-                                name.key(),
-                                "catamaran upgrade init writes an example.");
+                        section.required(name.key(), "catamaran upgrade init writes an example.");
                 commands.put(name, argumentLists(value, targets, companionAddress));
             }
         }

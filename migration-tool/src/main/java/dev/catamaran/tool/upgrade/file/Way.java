@@ -1,10 +1,9 @@
 package dev.catamaran.tool.upgrade.file;
 
 import dev.catamaran.tool.release.NacosReleases;
-import dev.catamaran.tool.release.UpgradePolicy;
+import dev.catamaran.tool.release.UpgradePolicy.Method;
 import java.util.List;
 import java.util.Locale;
-import tools.jackson.databind.json.JsonMapper;
 
 /** How servers are replaced. {@code upgrade init} chooses it from what runs. */
 public enum Way {
@@ -20,11 +19,7 @@ public enum Way {
         if (servers == 1) {
             return SINGLE;
         }
-        return NacosReleases.is(
-                        version,
-                        release ->
-                                UpgradePolicy.Method.of(false, release)
-                                        == UpgradePolicy.Method.ROLLING)
+        return NacosReleases.is(version, release -> Method.of(false, release) == Method.ROLLING)
                 ? ROLLING
                 : STAGED;
     }
@@ -41,7 +36,7 @@ public enum Way {
      */
     public String settings(
             String companion, String contextPath, List<String> via, boolean packetFilter) {
-        JsonMapper json = JsonMapper.shared();
+
         String own =
                 switch (this) {
                     case STAGED ->
@@ -50,14 +45,14 @@ public enum Way {
                             companion: %s
                             soak: 10m          # in JRAFT, before FINALIZED
                             """
-                                    .formatted(json.writeValueAsString(companion));
+                                    .formatted(YamlText.quoted(companion));
                     case ROLLING ->
                             """
                             way: rolling
                             # Releases to pass on the way. None is needed, and each costs a restart of every server.
                             via: %s
                             """
-                                    .formatted(json.writeValueAsString(via));
+                                    .formatted(YamlText.quoted(via));
                     case SINGLE -> "way: single\n";
                 };
         if (packetFilter) {

@@ -117,6 +117,37 @@ record YamlValue(String file, int line, String key, Node node) {
                         : "expected one value, not a list.");
     }
 
+    /** Its text, which must have this form. */
+    String text(String form, String expected) throws InvalidFileException {
+        if (isNull() || !text().matches(form)) {
+            throw wrong(
+                    "'%s' cannot be used. Write %s."
+                            .formatted(SavedText.visible(text()), expected));
+        }
+        return text();
+    }
+
+    String path() throws InvalidFileException {
+        return text(Compose.PATH, "a path");
+    }
+
+    String image() throws InvalidFileException {
+        return text(Compose.IMAGE, "an image, as NAME:TAG");
+    }
+
+    /** The value of a key that {@code upgrade init} writes into this mapping. */
+    YamlValue required(String name) throws InvalidFileException {
+        return required(name, "catamaran upgrade init writes it.");
+    }
+
+    YamlValue required(String name, String advice) throws InvalidFileException {
+        YamlValue value = map().get(name);
+        if (value == null) {
+            throw wrong("the key " + name + " is missing. " + advice);
+        }
+        return value;
+    }
+
     List<YamlValue> list(String expected) throws InvalidFileException {
         if (!(node instanceof SequenceNode sequence) || sequence.getValue().isEmpty()) {
             throw wrong("expected " + expected + ".");
