@@ -2,9 +2,10 @@ package dev.catamaran.tool.upgrade.container;
 
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /** A container, as {@code docker inspect} describes it. Its variables hold secrets. */
@@ -69,13 +70,15 @@ public record Container(JsonNode json) {
     }
 
     public Map<String, String> variables() {
-        Map<String, String> variables = new HashMap<>();
-        for (JsonNode variable : json.at("/Config/Env")) {
-            String[] pair = variable.asString("").split("=", 2);
-            if (pair.length == 2) {
-                variables.put(pair[0], pair[1]);
-            }
-        }
+        return parseVariables(json.at("/Config/Env").valueStream().map(one -> one.asString("")));
+    }
+
+    /** Reads entries of the form NAME=VALUE. The last of a name counts. */
+    public static Map<String, String> parseVariables(Stream<String> entries) {
+        Map<String, String> variables = new TreeMap<>();
+        entries.map(entry -> entry.split("=", 2))
+                .filter(pair -> pair.length == 2)
+                .forEachOrdered(pair -> variables.put(pair[0], pair[1]));
         return variables;
     }
 

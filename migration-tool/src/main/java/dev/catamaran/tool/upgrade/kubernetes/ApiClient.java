@@ -21,6 +21,8 @@ import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
@@ -84,16 +86,14 @@ class ApiClient implements ObjectReader {
             SSLContext tls = SSLContext.getInstance("TLS");
             tls.init(null, trust.getTrustManagers(), null);
             String host = System.getenv().getOrDefault("KUBERNETES_SERVICE_HOST", "");
-            return new ApiClient(
-                    tls,
+            String port = System.getenv("KUBERNETES_SERVICE_PORT");
+            URI server =
                     URI.create(
-                            "https://%s:%s"
-                                    .formatted(
-                                            host.contains(":") ? "[" + host + "]" : host,
-                                            System.getenv("KUBERNETES_SERVICE_PORT"))),
-                    ACCOUNT.resolve("token"),
-                    target,
-                    execLimit);
+                            "https://"
+                                    + (host.contains(":") ? "[" + host + "]" : host)
+                                    + ":"
+                                    + port);
+            return new ApiClient(tls, server, ACCOUNT.resolve("token"), target, execLimit);
         } catch (GeneralSecurityException e) {
             throw new IOException("the cluster's certificate cannot be used: " + e.getMessage(), e);
         }
@@ -149,6 +149,12 @@ class ApiClient implements ObjectReader {
         return Json.parse(ok(send("PATCH", path, "json-patch+json", operations.toString())));
     }
 
+    /** The same for one operation, which is carried out. */
+    JsonNode change(Kind kind, String name, JsonNode operation)
+            throws IOException, InterruptedException {
+        return patch(kind, name, Json.of(List.of(operation)), false);
+    }
+
     /** Deletes an object, if it exists. */
     void delete(Kind kind, String name) throws IOException, InterruptedException {
         Response answer = send("DELETE", kind.path(namespace, name), "json", "");
@@ -178,6 +184,11 @@ class ApiClient implements ObjectReader {
 
     ContainerShell shell(String pod, String container) {
         return (script, out) -> exec(pod, container, script, Optional.empty(), out);
+    }
+
+    Map<String, String> variables(String pod, String container)
+            throws IOException, InterruptedException {
+        return Workload.parseVariables(shell(pod, container).text(Workload.PRINT_VARIABLES));
     }
 
     /** Runs {@code sh -c SCRIPT} in a container, with a file as its standard input. */
@@ -242,13 +253,11 @@ class ApiClient implements ObjectReader {
 
     private static String ok(Response answer) throws IOException {
         if (answer.statusCode() >= 300) {
-            throw new IOException(
-                    "Kubernetes refuses %s: %s"
-                            .formatted(
-                                    answer.request(),
-                                    answer.body().startsWith("{")
-                                            ? Json.text(Json.parse(answer.body()), "/message")
-                                            : "HTTP " + answer.statusCode()));
+            String why =
+                    answer.body().startsWith("{")
+                            ? Json.text(Json.parse(answer.body()), "/message")
+                            : "HTTP " + answer.statusCode();
+            throw new IOException("Kubernetes refuses %s: %s".formatted(answer.request(), why));
         }
         return answer.body();
     }

@@ -1,10 +1,11 @@
 package dev.catamaran.tool.upgrade.kubernetes;
 
+import static dev.catamaran.tool.upgrade.kubernetes.PodTemplates.mount;
+
 import dev.catamaran.tool.job.Journal;
 import dev.catamaran.tool.upgrade.platform.Resources;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -110,13 +111,10 @@ record DriverJob(PodTemplates templates) {
 
     private static void allow(
             ArrayNode rules, Kind kind, String part, String verbs, List<String> names) {
-        rules.add(
-                Json.of(
-                        Map.of(
-                                "apiGroups", List.of(kind.group()),
-                                "resources", List.of(kind.resource + part),
-                                "verbs", List.of(verbs.split(" ")),
-                                "resourceNames", names)));
+        ObjectNode rule = rules.addObject();
+        rule.putArray("apiGroups").add(kind.group());
+        rule.putArray("resources").add(kind.resource + part);
+        rule.set("verbs", Json.of(verbs.split(" "))).set("resourceNames", Json.of(names));
     }
 
     /**
@@ -142,14 +140,8 @@ record DriverJob(PodTemplates templates) {
             // the image has a version, and the registry may be out of reach
             driver.put("imagePullPolicy", "IfNotPresent");
         }
-        PodTemplates.mount(
-                template,
-                driver,
-                Workspace.MOUNTED,
-                "work",
-                Map.of("persistentVolumeClaim", Map.of("claimName", name())));
-        PodTemplates.mount(
-                template, driver, INPUT, "input", Map.of("secret", Map.of("secretName", name())));
+        mount(template, driver, Workspace.MOUNTED, "work", PodTemplates.claimVolume(name()));
+        mount(template, driver, INPUT, "input", PodTemplates.secretVolume(name()));
         PodTemplates.setVariable(driver, "CATAMARAN_JAVA_OPTS", PodTemplates.SHORT_DNS_CACHE);
         PodTemplates.setVariable(
                 driver, "CATAMARAN_LEASE_SECONDS", Long.toString(Journal.LEASE_MS / 1000 + 1));

@@ -34,17 +34,10 @@ final class FinalFiles {
         ObjectNode placed = (ObjectNode) secret.deepCopy();
         placed.withObject("/metadata").set("namespace", statefulSet.at("/metadata/namespace"));
         Map<String, String> files = new LinkedHashMap<>();
+        String manifest = objects.stream().map(YamlText::of).collect(Collectors.joining("---\n"));
         files.put(
                 MANIFEST,
-                objects.stream()
-                        .map(YamlText::of)
-                        .collect(
-                                Collectors.joining(
-                                        "---\n",
-                                        "# Nacos as it runs now. It needs the Secret of "
-                                                + SECRET
-                                                + ".\n",
-                                        "")));
+                "# Nacos as it runs now. It needs the Secret of " + SECRET + ".\n" + manifest);
         files.put(SECRET, "# The variables of Nacos, with its secrets.\n" + YamlText.of(placed));
         if (isOfHelm(statefulSet)) {
             // charts join repository and tag with a colon, which also suits NAME@sha256:DIGEST
@@ -71,21 +64,15 @@ final class FinalFiles {
      * claim.
      */
     static Optional<String> chartWarning(Workload workload) {
-        Workload declared =
-                new Workload(
-                        Json.object().set("spec", WorkloadEdits.declaredSpec(workload)),
-                        workload.container());
-        return declared.mountAt(Workload.DATA)
-                .filter(
-                        any ->
-                                isOfHelm(workload.json())
-                                        && WorkloadEdits.hasAddedClaim(workload.template()))
-                .map(
-                        any ->
-                                "The data is not durable yet: the next helm upgrade would start the server on the chart's empty volume. First make the chart mount the claim %s at %s."
-                                        .formatted(
-                                                new ObjectNames(workload.name()).data(),
-                                                Workload.DATA));
+        JsonNode declared = Json.object().set("spec", WorkloadEdits.declaredSpec(workload));
+        if (new Workload(declared, workload.container()).mountAt(Workload.DATA).isEmpty()
+                || !isOfHelm(workload.json())
+                || !WorkloadEdits.hasAddedClaim(workload.template())) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                "The data is not durable yet: the next helm upgrade would start the server on the chart's empty volume. First make the chart mount the claim %s at %s."
+                        .formatted(new ObjectNames(workload.name()).data(), Workload.DATA));
     }
 
     /**
@@ -134,20 +121,13 @@ final class FinalFiles {
     static String patch(Workload workload, JsonNode template) {
         ObjectNode spec =
                 ((ObjectNode) workload.json().path("spec").deepCopy()).set("template", template);
+        JsonNode changes = difference("spec", WorkloadEdits.declaredSpec(workload), spec);
         return """
         # What the upgrade has changed, as a strategic merge patch for kustomize or kubectl patch.
         # It needs the Secret of %s. %s shows any ports that the Services have got.
         """
                         .formatted(SECRET, MANIFEST)
-                + YamlText.of(
-                        workload.kind()
-                                .named(workload.name())
-                                .set(
-                                        "spec",
-                                        difference(
-                                                "spec",
-                                                WorkloadEdits.declaredSpec(workload),
-                                                spec)));
+                + YamlText.of(workload.kind().named(workload.name()).set("spec", changes));
     }
 
     private static JsonNode difference(String field, JsonNode before, JsonNode after) {

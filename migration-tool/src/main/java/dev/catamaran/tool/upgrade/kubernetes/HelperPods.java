@@ -30,7 +30,7 @@ record HelperPods(ApiClient api, Waiter waiter, PodTemplates templates) {
         set.withObject("/spec").put("serviceName", name).set("template", pod.template());
         set.withObject("/spec/selector").set("matchLabels", labels);
 
-        api.apply(Kind.SECRET, Json.secret(name, pod.secret()));
+        api.apply(Kind.SECRET, pod.secretObject());
         api.apply(Kind.SERVICE, companionService(name, labels, templates.port()));
         api.apply(Kind.STATEFUL_SET, set);
         // a drain would stop logins and publishes
@@ -52,12 +52,11 @@ record HelperPods(ApiClient api, Waiter waiter, PodTemplates templates) {
             throws IOException, InterruptedException {
         Pod pod = new Pod(api.get(Kind.POD, templates.names().companionPod()));
         String container = templates.workload().container();
-        return pod.hasCrashed(container)
-                ? Optional.of(
-                        ContainerLog.tail(
-                                api.log(pod.name(), container, !pod.isTerminated(container)),
-                                settings.companion()))
-                : Optional.empty();
+        if (!pod.hasCrashed(container)) {
+            return Optional.empty();
+        }
+        String log = api.log(pod.name(), container, !pod.isTerminated(container));
+        return Optional.of(ContainerLog.tail(log, settings.companion()));
     }
 
     void stopCompanion() throws IOException, InterruptedException {
@@ -80,15 +79,13 @@ record HelperPods(ApiClient api, Waiter waiter, PodTemplates templates) {
         String container = templates.workload().container();
         PodTemplates.WithSecret trial = templates.helper(name, settings.trial(), settings);
         trial.template().withObject("/spec").put("restartPolicy", "Never");
-        api.apply(Kind.SECRET, Json.secret(name, trial.secret()));
+        api.apply(Kind.SECRET, trial.secretObject());
         try {
             create(name, trial.template());
             String ip = waiter.forPod(name, pod -> !pod.ip().isEmpty()).ip();
+            String host = ip.contains(":") ? "[" + ip + "]" : ip;
             ServerAddress address =
-                    new ServerAddress(
-                            "http://%s:%d"
-                                    .formatted(ip.contains(":") ? "[" + ip + "]" : ip, node.port()),
-                            settings.contextPath());
+                    new ServerAddress("http://" + host + ":" + node.port(), settings.contextPath());
             waiter.until(
                     "it to be ready",
                     () -> {

@@ -1,7 +1,6 @@
 package dev.catamaran.tool.upgrade.kubernetes;
 
 import java.io.IOException;
-import java.util.List;
 import java.util.function.Consumer;
 import tools.jackson.databind.JsonNode;
 
@@ -39,15 +38,11 @@ record InPlaceStop(ApiClient api, Waiter waiter, int servers, Consumer<String> l
         }
         int index =
                 Json.list(pod.json(), "/spec/containers")
-                        .indexOf(Json.named(pod.json().at("/spec/containers"), container));
-        JsonNode change =
-                Workload.add(
-                        "/spec/containers/%d/image".formatted(index),
-                        pod.image(container) + SUFFIX);
+                        .indexOf(Json.container(pod.json(), container));
+        String path = "/spec/containers/%d/image".formatted(index);
+        JsonNode change = Workload.add(path, pod.image(container) + SUFFIX);
         try {
-            return hasStopped(
-                    new Pod(api.patch(Kind.POD, pod.name(), Json.of(List.of(change)), false)),
-                    container);
+            return hasStopped(new Pod(api.change(Kind.POD, pod.name(), change)), container);
         } catch (IOException refused) {
             log.accept(
                     "  warning: the pod is deleted with its server, so HTTP writes may hang for two"

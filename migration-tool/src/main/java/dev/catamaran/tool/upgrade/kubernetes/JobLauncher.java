@@ -29,6 +29,7 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Runs a verb of the driver as a Job, from the operator's machine: it shows the Job's progress, and
@@ -149,13 +150,10 @@ public final class JobLauncher {
                 && (pod.isEmpty()
                         || !kubectl.run("logs", "--tail=1", pod.get().name())
                                 .startsWith(EXIT_LINE))) {
+            String verb = running.replaceFirst(" --(from-user|token-file).*| " + FILE, "");
             throw refusal(
                     "job-running",
-                    "the Job %s still runs: catamaran %s"
-                            .formatted(
-                                    name,
-                                    running.replaceFirst(
-                                            " --(from-user|token-file).*| " + FILE, "")),
+                    "the Job %s still runs: catamaran %s".formatted(name, verb),
                     "follow it with that command, or stop it with " + stopCommand());
         }
         remove();
@@ -173,43 +171,31 @@ public final class JobLauncher {
     private void launch(List<String> arguments, Map<String, String> input)
             throws IOException, Refused, InterruptedException {
         // kubectl before 1.20 could not remove the Job's rights and login afterwards
-        kubectl.run(
-                "delete", Kind.JOB.resource, name, "--ignore-not-found", "--cascade=foreground");
-        Workload workload =
-                new Workload(kubectl.get(Kind.of(target), target.workload()), target.container());
+        remove(List.of(Kind.JOB));
+        Workload workload = kubectl.workload(target);
         DriverJob job = new DriverJob(new PodTemplates(workload, target, file.addresses()));
-        List<JsonNode> objects =
-                new ArrayList<>(
-                        job.rights(
-                                workload.ownServices(kubectl.list(Kind.SERVICE)).stream()
-                                        .map(Json::name)
-                                        .toList(),
-                                file.then()));
+        List<String> services =
+                workload.ownServices(kubectl.list(Kind.SERVICE)).stream().map(Json::name).toList();
+        List<JsonNode> objects = new ArrayList<>(job.rights(services, file.then()));
 
         objects.add(Json.secret(name, input));
         // first and apart, because kubectl goes on after an object that is refused
         kubectl.apply(objects, false);
         JsonNode driver =
                 job.job(arguments, UUID.randomUUID().toString(), ZoneId.systemDefault().getId());
+        ObjectNode spec = driver.withObject("/spec/template/spec");
         // the driver has its own account, and the servers' may be what holds the pull secrets
         (target.isDeployment()
                         ? kubectl.podOfDeployment(target.workload())
                         : kubectl.find(Kind.POD, target.workload() + "-0"))
                 .map(pod -> pod.path("spec").get("imagePullSecrets"))
-                .ifPresent(
-                        secrets ->
-                                driver.withObject("/spec/template/spec")
-                                        .set("imagePullSecrets", secrets));
+                .ifPresent(secrets -> spec.set("imagePullSecrets", secrets));
         // the driver's claim may be bound to a node that was chosen without this affinity
-        JsonNode affinity = driver.at("/spec/template/spec/affinity");
+        boolean namesNodes = spec.path("affinity").findValue("matchFields") != null;
         if (kubectl.find(Kind.CLAIM, name)
-                .filter(
-                        claim ->
-                                affinity.findValue("matchFields") != null
-                                        || !claim.at("/metadata/labels")
-                                                .has(PodTemplates.HELPER_LABEL))
+                .filter(claim -> namesNodes || !PodTemplates.isHelper(claim))
                 .isPresent()) {
-            driver.withObject("/spec/template/spec").remove("affinity");
+            spec.remove("affinity");
         }
         try {
             kubectl.apply(List.of(Json.pod(name, driver.at("/spec/template"))), true);
@@ -277,15 +263,8 @@ public final class JobLauncher {
     }
 
     private Optional<Pod> newestPod() throws IOException, InterruptedException {
-        return Json.list(
-                        Json.parse(
-                                kubectl.run(
-                                        "get",
-                                        "pods",
-                                        "--selector=job-name=" + name,
-                                        "--output=json")),
-                        "/items")
-                .stream()
+        String pods = kubectl.run("get", "pods", "--selector=job-name=" + name, "--output=json");
+        return Json.list(Json.parse(pods), "/items").stream()
                 .max(Comparator.comparing(pod -> Json.text(pod, "/metadata/creationTimestamp")))
                 .map(Pod::new);
     }
@@ -347,14 +326,13 @@ public final class JobLauncher {
 
     /** Removes the Job with its rights and its copy of the login. */
     private void remove() throws IOException, InterruptedException {
-        kubectl.run(
-                "delete",
-                DriverJob.TEMPORARY.stream()
-                        .map(kind -> kind.resource)
-                        .collect(Collectors.joining(",")),
-                name,
-                "--ignore-not-found",
-                "--cascade=foreground");
+        remove(DriverJob.TEMPORARY);
+    }
+
+    private void remove(List<Kind> kinds) throws IOException, InterruptedException {
+        String resources =
+                kinds.stream().map(kind -> kind.resource).collect(Collectors.joining(","));
+        kubectl.run("delete", resources, name, "--ignore-not-found", "--cascade=foreground");
     }
 
     private static Refused refusal(String check, String evidence, String remedy) {

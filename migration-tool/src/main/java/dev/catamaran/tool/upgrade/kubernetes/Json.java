@@ -65,6 +65,11 @@ final class Json {
                 .orElse(object().missingNode());
     }
 
+    /** A container of a pod or template; a missing node if there is none. */
+    static JsonNode container(JsonNode pod, String name) {
+        return named(pod.at("/spec/containers"), name);
+    }
+
     static void remove(ObjectNode parent, String list, Predicate<JsonNode> unwanted) {
         if (parent.get(list) instanceof ArrayNode entries) {
             entries.removeIf(unwanted);
@@ -81,12 +86,11 @@ final class Json {
     static ObjectNode secret(String name, Map<String, String> values) {
         ObjectNode secret = Kind.SECRET.named(name);
         ObjectNode data = secret.putObject("data");
+        Base64.Encoder base64 = Base64.getEncoder();
         new TreeMap<>(values)
                 .forEach(
                         (key, value) ->
-                                data.put(
-                                        key,
-                                        Base64.getEncoder().encodeToString(value.getBytes(UTF_8))));
+                                data.put(key, base64.encodeToString(value.getBytes(UTF_8))));
         return secret;
     }
 

@@ -96,12 +96,12 @@ record Kubectl(String context, String namespace) implements ObjectReader {
     /** Whether a driver runs, or has begun an upgrade that has not ended. */
     boolean hasBegun(String workload) throws IOException, InterruptedException {
         ObjectNames names = new ObjectNames(workload);
-        return find(Kind.DISRUPTION_BUDGET, names.upgrade()).isPresent()
-                || find(Kind.JOB, names.upgrade()).isPresent()
-                || find(Kind.STATEFUL_SET, names.companion()).isPresent();
+        return has(Kind.DISRUPTION_BUDGET, names.upgrade())
+                || has(Kind.JOB, names.upgrade())
+                || has(Kind.STATEFUL_SET, names.companion());
     }
 
     boolean hasClaim(String name) throws IOException, InterruptedException {
-        return find(Kind.CLAIM, name).isPresent();
+        return has(Kind.CLAIM, name);
     }
 }

@@ -65,9 +65,7 @@ final class KubernetesCheck {
         if (isLive
                 && !workload.nacos().isMissingNode()
                 && api.findPod(first).filter(Pod::isRunning).isPresent()) {
-            variables =
-                    Workload.parseVariables(
-                            api.shell(first, target.container()).text(Workload.PRINT_VARIABLES));
+            variables = api.variables(first, target.container());
             workload = workload.withVariables(variables);
         }
         findings.addAll(WorkloadFindings.of(workload, target, api, accepted));
@@ -168,29 +166,22 @@ final class KubernetesCheck {
     /** The StatefulSet without what an earlier run has changed in it. */
     private JsonNode operatorsStatefulSet() throws IOException, InterruptedException {
         ObjectNode live = (ObjectNode) api.get(Kind.of(target), target.workload());
+        ObjectNames names = new ObjectNames(target.workload());
         // without the budget, the template is what an earlier upgrade has left
-        boolean begun =
-                file.hasMembers()
-                        || api.find(
-                                        Kind.DISRUPTION_BUDGET,
-                                        new ObjectNames(target.workload()).upgrade())
-                                .isPresent();
+        boolean begun = file.hasMembers() || api.has(Kind.DISRUPTION_BUDGET, names.upgrade());
         if (begun && !PodTemplates.digest(live.at("/spec/template")).isEmpty()) {
             return workspace.statefulSet();
         }
         // a rollback leaves OnDelete, and pods that are not of the current revision
-        if (workspace.hasStatefulSet()
-                && api.find(Kind.CONFIG_MAP, new ObjectNames(target.workload()).servers())
-                        .isPresent()) {
-            Workload saved = new Workload(workspace.statefulSet(), target.container());
+        if (workspace.hasStatefulSet() && api.has(Kind.CONFIG_MAP, names.servers())) {
+            Workload saved = workspace.workload(target);
             live.withObject("/spec").set(saved.strategyKey(), saved.strategy());
             live.remove("status");
         }
         if (workspace.hasStatefulSet()
                 && WorkloadEdits.hasAddedClaim(live.at("/spec/template"))
                 && PodTemplates.digest(live.at("/spec/template")).isEmpty()) {
-            WorkloadEdits.keepDeclaredSpec(
-                    live, new Workload(workspace.statefulSet(), target.container()));
+            WorkloadEdits.keepDeclaredSpec(live, workspace.workload(target));
         }
         return live;
     }
@@ -233,12 +224,9 @@ final class KubernetesCheck {
         oldPods.add(pod);
         try {
             ContainerShell shell = api.shell(pod.name(), target.container());
+            Member node = Member.parse(address).orElseThrow();
             ContainerSettings read =
-                    ContainerSettings.read(
-                            shell,
-                            pod.started(target.container()),
-                            Member.parse(address).orElseThrow(),
-                            salt);
+                    ContainerSettings.read(shell, pod.started(target.container()), node, salt);
             settings.put(address, read);
             String exec =
                     "kubectl -n %s exec %s -c %s --"

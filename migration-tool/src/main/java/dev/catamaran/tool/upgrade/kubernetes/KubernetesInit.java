@@ -44,14 +44,10 @@ public record KubernetesInit(
         Kubectl kubectl = Kubectl.current(namespace);
         Kind kind = isDeployment ? Kind.DEPLOYMENT : Kind.STATEFUL_SET;
         Kind other = isDeployment ? Kind.STATEFUL_SET : Kind.DEPLOYMENT;
-        if (kubectl.find(kind, name).isEmpty() && kubectl.find(other, name).isPresent()) {
-            findings.add(
-                    new Finding(
-                            "",
-                            "unsupported",
-                            name + " is a " + other.title,
-                            "name it with catamaran upgrade init --"
-                                    + other.title.toLowerCase(Locale.ROOT)));
+        if (!kubectl.has(kind, name) && kubectl.has(other, name)) {
+            String remedy =
+                    "name it with catamaran upgrade init --" + other.title.toLowerCase(Locale.ROOT);
+            findings.add(new Finding("", "unsupported", name + " is a " + other.title, remedy));
             return "";
         }
         JsonNode set = kubectl.get(kind, name);
@@ -79,10 +75,8 @@ public record KubernetesInit(
                         nacos2Image);
         String first = name + "-0";
         if (workload.nacos().has("envFrom") || workload.nacos().findValue("valueFrom") != null) {
-            workload =
-                    workload.withVariables(
-                            Workload.parseVariables(
-                                    kubectl.exec(target, first, Workload.PRINT_VARIABLES)));
+            String environ = kubectl.exec(target, first, Workload.PRINT_VARIABLES);
+            workload = workload.withVariables(Workload.parseVariables(environ));
         }
         String release = kubectl.exec(target, first, PRINT_CORE_JAR);
         if (release.isBlank()) {
@@ -96,18 +90,12 @@ public record KubernetesInit(
             return "";
         }
         String port = workload.variable("NACOS_APPLICATION_PORT");
+        String single = first + "." + kubectl.namespace() + ":" + (port.isEmpty() ? "8848" : port);
+        String readList = "cat " + HOME + "/conf/cluster.conf";
         List<String> nodes =
                 workload.isSingleServer()
-                        ? List.of(
-                                "%s-0.%s:%s"
-                                        .formatted(
-                                                name,
-                                                kubectl.namespace(),
-                                                port.isEmpty() ? "8848" : port))
-                        : nodes(
-                                workload,
-                                kubectl.exec(target, first, "cat " + HOME + "/conf/cluster.conf"),
-                                findings);
+                        ? List.of(single)
+                        : nodes(workload, kubectl.exec(target, first, readList), findings);
 
         Way way = Way.of(nodes.size(), release);
         Finding.ofVia(way, via).ifPresent(findings::add);

@@ -13,6 +13,7 @@ import dev.catamaran.tool.upgrade.container.ContainerSettings;
 import dev.catamaran.tool.upgrade.container.ReleaseImages;
 import dev.catamaran.tool.upgrade.file.Kubernetes;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
+import dev.catamaran.tool.upgrade.kubernetes.PodTemplates.WithSecret;
 import dev.catamaran.tool.upgrade.live.SchemaAnswer;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
@@ -65,7 +66,7 @@ public final class KubernetesPlatform implements ServerControl {
             PodData data,
             HelperPods helpers,
             ContainerSettings settings,
-            PodTemplates.WithSecret nacos2) {
+            WithSecret nacos2) {
 
         Workload workload() {
             return set.templates().workload();
@@ -144,32 +145,22 @@ public final class KubernetesPlatform implements ServerControl {
         if (parts == null) {
             ApiClient api = api();
             Waiter waiter = waiter();
-            Workload workload = new Workload(workspace.statefulSet(), target.container());
+            Workload workload = workspace.workload(target);
             PodTemplates templates = new PodTemplates(workload, target, file.addresses());
             Map<String, ContainerSettings> settings = new TreeMap<>();
             for (String address : file.addresses()) {
-                settings.put(
-                        Kubernetes.pod(address),
-                        workspace.saved().settings(Kubernetes.pod(address)));
+                String pod = Kubernetes.pod(address);
+                settings.put(pod, workspace.saved().settings(pod));
             }
             ContainerSettings first = settings.values().iterator().next();
             WorkloadControl set = new WorkloadControl(api, waiter, templates);
             PodData data = new PodData(api, workspace, workload);
-            PodTemplates.WithSecret nacos2 = templates.nacos2(first);
-            String companion = templates.companionAddress();
+            WithSecret nacos2 = templates.nacos2(first);
+            WithSecret mixed = templates.transitional(settings, templates.companionAddress());
+            PodControl pods = new PodControl(set, data, mixed, nacos2, log);
             parts =
                     new Parts(
-                            set,
-                            new PodControl(
-                                    set,
-                                    data,
-                                    templates.transitional(settings, companion),
-                                    nacos2,
-                                    log),
-                            data,
-                            new HelperPods(api, waiter, templates),
-                            first,
-                            nacos2);
+                            set, pods, data, new HelperPods(api, waiter, templates), first, nacos2);
         }
         return parts;
     }
@@ -308,11 +299,7 @@ public final class KubernetesPlatform implements ServerControl {
             return;
         }
         boolean upgraded = with.pods().all().stream().anyMatch(Pod::isNacos2);
-        release(
-                with,
-                Optional.of(with.nacos2()).filter(template -> upgraded),
-                with.set().templates().names().nacos2(),
-                target.nacos2Image());
+        release(with, Optional.of(with.nacos2()).filter(any -> upgraded), target.nacos2Image());
     }
 
     /** Without members, a rollback may end at a release on the way. */
@@ -338,50 +325,42 @@ public final class KubernetesPlatform implements ServerControl {
         release(
                 with,
                 running.isPresent() ? Optional.of(swaps.template(running.get())) : Optional.empty(),
-                swaps.secretName(),
                 image);
     }
 
     /** The template is the one that all pods run; empty for the operator's. */
-    private void release(
-            Parts with, Optional<PodTemplates.WithSecret> template, String secretName, String image)
+    private void release(Parts with, Optional<WithSecret> template, String image)
             throws IOException, InterruptedException {
         if (template.isPresent()) {
             for (String address : file.addresses()) {
                 waiter().untilReady(Kubernetes.pod(address));
             }
         }
-        with.set().release(template.map(PodTemplates.WithSecret::template), with.pods().all());
+        with.set().release(template.map(WithSecret::template), with.pods().all());
         with.pods().signalPeerFinders("CONT");
         // a killed run may have left a pod out of the Services
         traffic().restrict(file.addresses().get(0), TrafficControl.Access.EVERYONE);
         if (template.isPresent()) {
-            JsonNode live = api().get(Kind.of(target), target.workload());
-            Map<String, String> files =
-                    FinalFiles.of(
-                            live,
-                            with.workload().ownServices(api().list(Kind.SERVICE)),
-                            Json.secret(secretName, template.get().secret()),
-                            image);
-            files.put(
-                    FinalFiles.PATCH, FinalFiles.patch(with.workload(), template.get().template()));
-            FinalFiles.probeWarning(with.workload(), live)
-                    .ifPresent(
-                            warning ->
-                                    files.computeIfPresent(
-                                            FinalFiles.VALUES,
-                                            (name, values) -> "# " + warning + "\n" + values));
-            if (OperatorWorkload.made(with.workload())) {
-                files.put(
-                        OperatorWorkload.PATCH,
-                        OperatorWorkload.resourcePatch(
-                                with.workload(),
-                                template.get(),
-                                with.settings().nacos2().keySet()));
-            }
-            for (Map.Entry<String, String> one : files.entrySet()) {
-                workspace.writeFinal(one.getKey(), one.getValue());
-            }
+            writeFinalFiles(with, template.get(), image);
+        }
+    }
+
+    private void writeFinalFiles(Parts with, WithSecret last, String image)
+            throws IOException, InterruptedException {
+        Workload before = with.workload();
+        JsonNode live = api().workload(target).json();
+        List<JsonNode> services = before.ownServices(api().list(Kind.SERVICE));
+        Map<String, String> files = FinalFiles.of(live, services, last.secretObject(), image);
+        files.put(FinalFiles.PATCH, FinalFiles.patch(before, last.template()));
+        String warning =
+                FinalFiles.probeWarning(before, live).map(text -> "# " + text + "\n").orElse("");
+        files.computeIfPresent(FinalFiles.VALUES, (name, values) -> warning + values);
+        if (OperatorWorkload.made(before)) {
+            Set<String> needed = with.settings().nacos2().keySet();
+            files.put(OperatorWorkload.PATCH, OperatorWorkload.resourcePatch(before, last, needed));
+        }
+        for (Map.Entry<String, String> one : files.entrySet()) {
+            workspace.writeFinal(one.getKey(), one.getValue());
         }
     }
 
@@ -432,11 +411,8 @@ public final class KubernetesPlatform implements ServerControl {
                 "The claim %s holds the journal, the backups and the saved settings with their secrets. Delete it when you need them no more."
                         .formatted(name));
         try {
-            String next =
-                    (advice(parts(), upgraded)
-                                    + " "
-                                    + FinalFiles.chartWarning(parts().workload()).orElse(""))
-                            .strip();
+            String chart = FinalFiles.chartWarning(parts().workload()).orElse("");
+            String next = (advice(parts(), upgraded) + " " + chart).strip();
             if (!next.isEmpty()) {
                 // the operator must see this even without opening the report
                 log.accept(next);
@@ -451,10 +427,9 @@ public final class KubernetesPlatform implements ServerControl {
     }
 
     private String advice(Parts with, boolean upgraded) throws IOException, InterruptedException {
-        JsonNode live = api().get(Kind.of(target), target.workload());
-        JsonNode strategy = new Workload(live, "").strategy();
+        Workload live = api().workload(target);
         String onDelete =
-                !target.isDeployment() && !strategy.equals(with.workload().strategy())
+                !target.isDeployment() && !live.strategy().equals(with.workload().strategy())
                         ? " The StatefulSet keeps updateStrategy OnDelete, since some pods differ"
                                 + " from its template. Delete them one at a time before you change"
                                 + " that."
@@ -463,21 +438,19 @@ public final class KubernetesPlatform implements ServerControl {
             return OperatorWorkload.advice(target) + onDelete;
         }
         if (upgraded) {
+            boolean helm = FinalFiles.isOfHelm(with.workload().json());
             return "Use %s/%s/%s from now on: the old %s would start the old release again. To keep your own manifest, make the changes of manifest.patch in it."
                             .formatted(
                                     target.dir(),
                                     Workspace.FINAL,
-                                    FinalFiles.isOfHelm(with.workload().json())
-                                            ? FinalFiles.VALUES
-                                            : FinalFiles.MANIFEST,
-                                    FinalFiles.isOfHelm(with.workload().json())
-                                            ? "values"
-                                            : "manifest")
-                    + FinalFiles.probeWarning(with.workload(), live).map(" "::concat).orElse("")
+                                    helm ? FinalFiles.VALUES : FinalFiles.MANIFEST,
+                                    helm ? "values" : "manifest")
+                    + FinalFiles.probeWarning(with.workload(), live.json())
+                            .map(" "::concat)
+                            .orElse("")
                     + onDelete;
         }
-        if (api().find(Kind.DISRUPTION_BUDGET, with.set().templates().names().upgrade())
-                .isPresent()) {
+        if (api().has(Kind.DISRUPTION_BUDGET, with.set().templates().names().upgrade())) {
             return "The driver controls the servers' pods, and a disruption budget blocks"
                     + " drains. Apply nothing to it until the upgrade or a rollback has ended.";
         }
@@ -511,10 +484,8 @@ public final class KubernetesPlatform implements ServerControl {
 
     private <T> T probe(List<String> images, HelperPods.ProbeReader<T> reader)
             throws IOException, InterruptedException {
-        return parts().helpers()
-                .withProbe(
-                        parts().set().templates().probe(parts().pods().all().get(0).node(), images),
-                        reader);
+        String node = parts().pods().all().get(0).node();
+        return parts().helpers().withProbe(parts().set().templates().probe(node, images), reader);
     }
 
     @Override

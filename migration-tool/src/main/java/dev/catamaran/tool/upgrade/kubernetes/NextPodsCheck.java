@@ -1,6 +1,7 @@
 package dev.catamaran.tool.upgrade.kubernetes;
 
 import dev.catamaran.tool.upgrade.container.ContainerSettings;
+import dev.catamaran.tool.upgrade.container.ContainerShell;
 import dev.catamaran.tool.upgrade.container.ImageName;
 import dev.catamaran.tool.upgrade.container.RaftIdentity;
 import dev.catamaran.tool.upgrade.container.ReleaseImages;
@@ -88,12 +89,11 @@ final class NextPodsCheck {
      */
     void keepImageAndData(Pod running) throws IOException, InterruptedException {
         if (workload.isSingleServer()) {
-            workload =
-                    RaftIdentity.read(api.shell(running.name(), target.container()))
-                            .map(
-                                    identity ->
-                                            WorkloadEdits.withIdentity(workload, running, identity))
-                            .orElse(workload);
+            Optional<RaftIdentity> raft =
+                    RaftIdentity.read(api.shell(running.name(), target.container()));
+            if (raft.isPresent()) {
+                workload = WorkloadEdits.withIdentity(workload, running, raft.get());
+            }
         }
         if (ImageName.floats(Json.text(workload.nacos(), "/image"))) {
             workload = WorkloadEdits.withPinnedImage(workload, running);
@@ -167,42 +167,46 @@ final class NextPodsCheck {
     private Optional<ReleaseImages> pull(List<Pod> old) throws IOException, InterruptedException {
         List<String> images = ReleaseImages.named(context.file().via(), target.nacos2Image());
         HelperPods helpers = new HelperPods(api, waiter, templates());
-        String own = "own-" + target.container();
         Optional<ReleaseImages> releases = Optional.empty();
         for (String machine : machines) {
             context.log().accept("  pulling the images to " + machine);
             Optional<ReleaseImages> known = releases;
-            HelperPods.ProbeReader<Optional<ReleaseImages>> reader =
+            HelperPods.ProbeReader<ReleaseImages> reader =
                     probe -> {
-                        // old runtimes block a system call that this Java needs
-                        api.shell(probe.name(), PodTemplates.MEMBER).text("java -version");
-                        if (runsOtherImage(old, probe, own)) {
-                            add(
-                                    "floating-image",
-                                    "%s is another image on %s than the one that runs, which has no digest"
-                                            .formatted(probe.image(own), machine),
-                                    "give the running image that tag again");
-                        }
-                        if (known.isPresent()) {
-                            return known;
-                        }
-                        imageVariables =
-                                Workload.parseVariables(
-                                        api.shell(probe.name(), own)
-                                                .text(Workload.PRINT_VARIABLES));
-                        for (String image : images) {
-                            locales.put(image, helpers.shell(probe, images, image).utf8Locale());
-                            if (readsPlugins) {
-                                plugins.put(
-                                        image, helpers.shell(probe, images, image).nacosPlugins());
-                            }
-                        }
-                        return Optional.of(helpers.releases(probe, images));
+                        tryImages(old, probe, machine);
+                        return known.isPresent() ? known.get() : readImages(helpers, probe, images);
                     };
-            releases = helpers.withProbe(templates().probe(machine, images), reader);
-            ReleaseImages.require(releases.orElseThrow().target(), context.file().way());
+            releases = Optional.of(helpers.withProbe(templates().probe(machine, images), reader));
+            ReleaseImages.require(releases.get().target(), context.file().way());
         }
         return releases;
+    }
+
+    private void tryImages(List<Pod> old, Pod probe, String machine)
+            throws IOException, InterruptedException {
+        // old runtimes block a system call that this Java needs
+        api.shell(probe.name(), PodTemplates.MEMBER).text("java -version");
+        String own = "own-" + target.container();
+        if (runsOtherImage(old, probe, own)) {
+            add(
+                    "floating-image",
+                    "%s is another image on %s than the one that runs, which has no digest"
+                            .formatted(probe.image(own), machine),
+                    "give the running image that tag again");
+        }
+    }
+
+    private ReleaseImages readImages(HelperPods helpers, Pod probe, List<String> images)
+            throws IOException, InterruptedException {
+        imageVariables = api.variables(probe.name(), "own-" + target.container());
+        for (String image : images) {
+            ContainerShell shell = helpers.shell(probe, images, image);
+            locales.put(image, shell.utf8Locale());
+            if (readsPlugins) {
+                plugins.put(image, shell.nacosPlugins());
+            }
+        }
+        return helpers.releases(probe, images);
     }
 
     /**
@@ -285,8 +289,7 @@ final class NextPodsCheck {
         }
         String name = templates().names().data();
         Optional<JsonNode> existing = api.find(Kind.CLAIM, name);
-        if (existing.filter(claim -> !claim.at("/metadata/labels").has(PodTemplates.HELPER_LABEL))
-                .isPresent()) {
+        if (existing.filter(claim -> !PodTemplates.isHelper(claim)).isPresent()) {
             add(
                     "no-claim",
                     "the driver adds a claim " + name + ", and there is one",

@@ -2,6 +2,7 @@ package dev.catamaran.tool.upgrade.kubernetes;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.catamaran.tool.upgrade.file.Kubernetes;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.util.Comparator;
@@ -22,6 +23,15 @@ interface ObjectReader {
                         () -> new IOException("there is no %s %s".formatted(kind.title, name)));
     }
 
+    default boolean has(Kind kind, String name) throws IOException, InterruptedException {
+        return find(kind, name).isPresent();
+    }
+
+    /** The workload as it is now. */
+    default Workload workload(Kubernetes target) throws IOException, InterruptedException {
+        return new Workload(get(Kind.of(target), target.workload()), target.container());
+    }
+
     default Optional<Pod> findPod(String name) throws IOException, InterruptedException {
         return find(Kind.POD, name).map(Pod::new);
     }
@@ -39,14 +49,10 @@ interface ObjectReader {
                         .propertyStream()
                         .map(label -> label.getKey() + "=" + label.getValue().asString())
                         .collect(Collectors.joining(","));
-        return Json.list(
-                        get(Kind.POD, "?labelSelector=" + URLEncoder.encode(labels, UTF_8)),
-                        "/items")
-                .stream()
-                .filter(
-                        pod ->
-                                Json.text(pod, "/metadata/ownerReferences/0/name")
-                                        .matches(name + "-\\w+"))
+        JsonNode pods = get(Kind.POD, "?labelSelector=" + URLEncoder.encode(labels, UTF_8));
+        String owner = "/metadata/ownerReferences/0/name";
+        return Json.list(pods, "/items").stream()
+                .filter(pod -> Json.text(pod, owner).matches(name + "-\\w+"))
                 .filter(pod -> !Json.text(pod, "/status/phase").matches("Failed|Succeeded"))
                 .max(
                         Comparator.comparing((JsonNode pod) -> !new Pod(pod).isDeleted())

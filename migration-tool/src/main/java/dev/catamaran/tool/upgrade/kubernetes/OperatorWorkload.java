@@ -5,7 +5,6 @@ import dev.catamaran.tool.upgrade.file.YamlText;
 import dev.catamaran.tool.upgrade.traffic.Bash;
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -30,15 +29,8 @@ final class OperatorWorkload {
 
     /** The labels stay when the owner reference is removed. */
     static boolean made(Workload workload) {
-        return workload.hasLabels(
-                Json.of(
-                        Map.of(
-                                "app",
-                                workload.name(),
-                                "middleware",
-                                "nacos",
-                                "component",
-                                "nacos")));
+        ObjectNode labels = Json.object().put("app", workload.name());
+        return workload.hasLabels(labels.put("middleware", "nacos").put("component", "nacos"));
     }
 
     static boolean hasWrapper(JsonNode container) {
@@ -70,8 +62,7 @@ final class OperatorWorkload {
         if (workload.keepsData()
                 && !isMoving
                 && pod.runs(workload.container())
-                && deletesRaftAtStop(
-                        Json.named(pod.json().at("/spec/containers"), workload.container()))) {
+                && deletesRaftAtStop(Json.container(pod.json(), workload.container()))) {
             api.shell(pod.name(), workload.container())
                     .text(Bash.script("kubernetes/protect-folder.sh", RAFT, "/usr/local/bin"));
         }
@@ -85,7 +76,7 @@ final class OperatorWorkload {
      */
     static String resourcePatch(
             Workload before, PodTemplates.WithSecret upgraded, Set<String> needed) {
-        JsonNode nacos = Json.named(upgraded.template().at("/spec/containers"), before.container());
+        JsonNode nacos = Json.container(upgraded.template(), before.container());
         ObjectNode spec =
                 ((ObjectNode) nacos.deepCopy()).retain("image", "livenessProbe", "readinessProbe");
         ArrayNode env = spec.putArray("env");
@@ -118,9 +109,7 @@ final class OperatorWorkload {
     /** The operator appends its own variables to spec.env, and begins with one of two names. */
     private static List<String> generatedVariables(JsonNode container) {
         List<String> names =
-                container
-                        .path("env")
-                        .valueStream()
+                Json.list(container, "/env").stream()
                         .map(entry -> Json.text(entry, "/name"))
                         .toList();
         int first =

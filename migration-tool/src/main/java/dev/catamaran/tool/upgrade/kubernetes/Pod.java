@@ -35,7 +35,7 @@ record Pod(JsonNode json) {
 
     /** Whether it has a container for Nacos 1.x and one for a member. */
     boolean isTransitional() {
-        return !Json.named(json.at("/spec/containers"), PodTemplates.MEMBER).isMissingNode();
+        return !Json.container(json, PodTemplates.MEMBER).isMissingNode();
     }
 
     boolean isOf(JsonNode template) {
@@ -124,7 +124,7 @@ record Pod(JsonNode json) {
     }
 
     String image(String container) {
-        return Json.text(Json.named(json.at("/spec/containers"), container), "/image");
+        return Json.text(Json.container(json, container), "/image");
     }
 
     String imageId(String container) {

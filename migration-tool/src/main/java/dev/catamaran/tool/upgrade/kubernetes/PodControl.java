@@ -101,7 +101,7 @@ final class PodControl {
     void prepareStop(String pod) throws IOException, InterruptedException {
         set.prepare();
         resetChoices();
-        set.use(transitional, templates().names().servers());
+        set.use(transitional);
         // it would take a pod that is being replaced off the member list, and so out of the raft
         signalPeerFinders("STOP");
         data.backUp(pod);
@@ -128,7 +128,8 @@ final class PodControl {
         }
         if (!mayStay(pod, renew) && othersRunNacos1(name)) {
             log.accept("  waiting until Nacos takes the stopped server for down");
-            pauseUntil(began + refusalTime(templates().addresses().size()).toMillis());
+            long end = began + refusalTime(templates().addresses().size()).toMillis();
+            waiter.ticker().pause(Duration.ofMillis(Math.max(0, end - waiter.ticker().nowMs())));
         }
         stopped(name, renew);
     }
@@ -165,12 +166,9 @@ final class PodControl {
         // the data ends with the process. It has half a minute left if it is process 1, which
         // ignores this
         String hold = data.losesData(pod) ? signal("java", "STOP") : "";
+        String await = Bash.script("kubernetes/await-closed.sh", "" + port);
         try {
-            api.shell(pod, nacos())
-                    .text(
-                            signal("java", "TERM")
-                                    + Bash.script("kubernetes/await-closed.sh", "" + port)
-                                    + hold);
+            api.shell(pod, nacos()).text(signal("java", "TERM") + await + hold);
             data.saveOriginal(pod);
         } catch (IOException ended) {
             log.accept(
@@ -192,7 +190,7 @@ final class PodControl {
     }
 
     private boolean mayStay(Pod pod, boolean renew) {
-        return renew ? pod.isOf(transitional.template()) : pod.isTransitional();
+        return renew ? transitional.made(pod) : pod.isTransitional();
     }
 
     /**
@@ -202,15 +200,10 @@ final class PodControl {
      *     way back: OrderedReady makes no new pod while a lower one is stopped
      */
     Pod stopped(String name, boolean renew) throws IOException, InterruptedException {
-        Pod pod =
-                replace(
-                        name,
-                        transitional,
-                        templates().names().servers(),
-                        one -> mayStay(one, renew));
+        Pod pod = replace(name, transitional, one -> mayStay(one, renew));
         if (all().stream().anyMatch(Pod::isNacos2)) {
             // after an undo, a deleted pod of Nacos 2.x must still return as such
-            set.use(nacos2, templates().names().nacos2());
+            set.use(nacos2);
         }
         pod = waiter.forPod(pod.name(), Pod::isRunning);
         data.restore(name);
@@ -218,15 +211,14 @@ final class PodControl {
         return pod;
     }
 
-    private Pod replace(
-            String name, PodTemplates.WithSecret template, String secret, Predicate<Pod> mayStay)
+    private Pod replace(String name, PodTemplates.WithSecret template, Predicate<Pod> mayStay)
             throws IOException, InterruptedException {
         while (true) {
             Pod pod = waiter.forPod(name, one -> !one.isDeleted());
             if (mayStay.test(pod)) {
                 return pod;
             }
-            set.use(template, secret);
+            set.use(template);
             OperatorWorkload.protectRaftData(api, pod, templates().workload());
             // only a Nacos 2.x server may still be running, and it needs time to leave
             api.delete(pod, pod.isNacos2() ? 10 : 1);
@@ -309,7 +301,7 @@ final class PodControl {
     }
 
     void startNacos2(String name) throws IOException, InterruptedException {
-        replace(name, nacos2, templates().names().nacos2(), pod -> pod.isOf(nacos2.template()));
+        replace(name, nacos2, nacos2::made);
         waiter.forPod(name, pod -> !pod.ip().isEmpty() && !pod.isStuck());
     }
 
@@ -358,10 +350,6 @@ final class PodControl {
                 api.shell(pod.name(), nacos()).text(signal("peer-finder", signal));
             }
         }
-    }
-
-    private void pauseUntil(long timeMs) throws InterruptedException {
-        waiter.ticker().pause(Duration.ofMillis(Math.max(0, timeMs - waiter.ticker().nowMs())));
     }
 
     static String signal(String program, String signal) {

@@ -73,11 +73,8 @@ record PodData(ApiClient api, Workspace workspace, Workload workload) {
     /** Copies the data of the operator's pod, unless an interrupted stop has done so. */
     void saveOriginal(String pod) throws IOException, InterruptedException {
         if (losesData(pod) && !Files.exists(workspace.stoppedData(pod))) {
-            save(
-                    pod,
-                    workload.container(),
-                    "test -f " + BACKED_UP + " && " + PACK,
-                    workspace.stoppedData(pod));
+            String script = "test -f " + BACKED_UP + " && " + PACK;
+            save(pod, workload.container(), script, workspace.stoppedData(pod));
         }
     }
 
@@ -164,11 +161,8 @@ record PodData(ApiClient api, Workspace workspace, Workload workload) {
         unpack(pod, workload.container(), Bash.script("container/fill-volume.sh", "-z"), backup);
         Path changes = workspace.changedData(pod);
         if (!Files.notExists(changes)) {
-            unpack(
-                    pod,
-                    workload.container(),
-                    "cd " + DATA + " && tar -x -f - && sync -f .",
-                    changes);
+            String script = "cd " + DATA + " && tar -x -f - && sync -f .";
+            unpack(pod, workload.container(), script, changes);
         }
         Files.delete(backup);
         DurableFiles.sync(backup.resolveSibling("."));

@@ -16,13 +16,9 @@ record PodRestart(
     /** Nacos closes its ports and its raft at once, and then waits for idle threads. */
     private static final int STOP_SECONDS = 3;
 
-    private Workload workload() throws IOException, InterruptedException {
-        return new Workload(api.get(Kind.of(target), target.workload()), target.container());
-    }
-
     void stop(String name, boolean runsNacos3) throws IOException, InterruptedException {
         Pod old = waiter.forPod(name, pod -> !pod.isDeleted());
-        String image = Json.text(workload().nacos(), "/image");
+        String image = Json.text(api.workload(target).nacos(), "/image");
         if (!image.equals(old.image(target.container()).replace(InPlaceStop.SUFFIX, ""))) {
             throw new IOException(
                     "the StatefulSet names the image %s, which is not the one that runs. Name the running one, or use catamaran upgrade"
@@ -46,7 +42,7 @@ record PodRestart(
      */
     private void signalPeerFinders(String restarting, String signal)
             throws IOException, InterruptedException {
-        if (workload().hasPeerFinder()) {
+        if (api.workload(target).hasPeerFinder()) {
             for (String address : addresses) {
                 if (!Kubernetes.pod(address).equals(restarting)) {
                     api.shell(Kubernetes.pod(address), target.container())

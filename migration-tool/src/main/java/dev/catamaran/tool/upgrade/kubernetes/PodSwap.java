@@ -3,15 +3,14 @@ package dev.catamaran.tool.upgrade.kubernetes;
 import dev.catamaran.tool.upgrade.container.ContainerSettings;
 import dev.catamaran.tool.upgrade.container.ReleaseImages;
 import dev.catamaran.tool.upgrade.file.Kubernetes;
+import dev.catamaran.tool.upgrade.kubernetes.PodTemplates.WithSecret;
 import dev.catamaran.tool.upgrade.platform.Request;
 import dev.catamaran.tool.upgrade.platform.ServerRole;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Swaps the Nacos release of one pod, by changing the template and deleting that pod. Where a claim
@@ -28,53 +27,35 @@ record PodSwap(
     /** Nacos closes its ports and its raft at once, and then waits for idle threads. */
     private static final int STOP_SECONDS = 3;
 
-    /** A template, and the name of its Secret. */
-    private record Template(PodTemplates.WithSecret pod, String secret) {
-        boolean made(Pod other) {
-            return other.isOf(pod.template());
-        }
-    }
-
     private PodTemplates templates() {
         return set.templates();
+    }
+
+    private String container() {
+        return templates().workload().container();
     }
 
     private boolean keepsData() {
         return templates().workload().keepsData();
     }
 
-    String secretName() {
-        return templates().names().settingsOf(templates().target().nacos2Image());
-    }
-
-    PodTemplates.WithSecret template(String release) throws IOException {
+    WithSecret template(String release) throws IOException {
         String image = images.requireImageOf(release);
         return templates()
                 .release(data.workspace().saved().forImage(settings, image), image, release);
     }
 
-    private Template of(String release) throws IOException {
-        return new Template(template(release), secretName());
-    }
-
-    private Template earlier(Request request) throws IOException {
+    private WithSecret earlier(Request request) throws IOException {
         return images.imageOf(request.from()).isPresent()
-                ? of(request.from())
-                : new Template(
-                        new PodTemplates.WithSecret(
-                                (ObjectNode) templates().workload().template(), Map.of()),
-                        templates().names().servers());
-    }
-
-    private Template idle() {
-        return new Template(templates().idle(), templates().names().servers());
+                ? template(request.from())
+                : templates().original();
     }
 
     void stop(Request request, ServerRole server) throws IOException, InterruptedException {
         set.prepare();
         // it would take a pod that is being replaced off the member list
         pods.signalPeerFinders("STOP");
-        Template next = server == ServerRole.OLD ? of(request.to()) : earlier(request);
+        WithSecret next = server == ServerRole.OLD ? template(request.to()) : earlier(request);
         String pod = Kubernetes.pod(request.address());
         if (keepsData()
                 && set.waiter().forPod(pod, one -> !one.isDeleted()).isRunning()
@@ -82,73 +63,64 @@ record PodSwap(
             data.stopAndSaveChanges(pod, set.waiter().ticker(), log);
         }
         Pod old = set.waiter().forPod(pod, one -> !one.isDeleted());
-        if (request.involvesNacos3() && !next.made(old) && !idle().made(old)) {
+        if (request.involvesNacos3() && !next.made(old) && !templates().idle().made(old)) {
             OperatorWorkload.protectRaftData(set.api(), old, templates().workload());
             new InPlaceStop(set.api(), set.waiter(), templates().addresses().size(), log)
-                    .stop(old, templates().workload().container());
+                    .stop(old, container());
         }
-        replace(pod, keepsData() ? idle() : next);
+        replace(pod, keepsData() ? templates().idle() : next);
     }
 
     void start(Request request, ServerRole server) throws IOException, InterruptedException {
         String pod = Kubernetes.pod(request.address());
-        Template later = of(request.to());
+        WithSecret later = template(request.to());
         replace(pod, server == ServerRole.NEW ? later : earlier(request));
         set.waiter().forPod(pod, one -> !one.ip().isEmpty() && !one.isStuck());
         if (pods.all().stream().anyMatch(one -> releaseOf(one).equals(Optional.of(request.to())))) {
             // a deleted pod of the later release must return as such, to read its data
-            set.use(later.pod(), later.secret());
+            set.use(later);
         }
     }
 
     void onClaim(String pod, String script, Optional<Path> input)
             throws IOException, InterruptedException {
         if (keepsData()) {
-            replace(pod, idle());
+            replace(pod, templates().idle());
             set.waiter().forPod(pod, Pod::isRunning);
             data.fillClaim(pod);
 
             // the verb reads its input only for Nacos 1.3, and the sender must not be cut off
-            set.api()
-                    .exec(
-                            pod,
-                            templates().workload().container(),
-                            input.isEmpty()
-                                    ? script
-                                    : "cat >/tmp/records && " + script + " </tmp/records",
-                            input,
-                            OutputStream.nullOutputStream());
+            String whole =
+                    input.isEmpty() ? script : "cat >/tmp/records && " + script + " </tmp/records";
+            set.api().exec(pod, container(), whole, input, OutputStream.nullOutputStream());
         }
     }
 
-    private void replace(String name, Template template) throws IOException, InterruptedException {
+    private void replace(String name, WithSecret template)
+            throws IOException, InterruptedException {
         while (true) {
             Pod pod = set.waiter().forPod(name, one -> !one.isDeleted());
-            if (template.made(pod)
-                    && !InPlaceStop.hasStopped(pod, templates().workload().container())) {
+            if (template.made(pod) && !InPlaceStop.hasStopped(pod, container())) {
                 return;
             }
             OperatorWorkload.protectRaftData(set.api(), pod, templates().workload());
-            set.use(template.pod(), template.secret());
+            set.use(template);
             if (templates().target().isDeployment()) {
                 // until then, its ReplicaSet would make another pod of the old template
-                set.waiter()
-                        .until(
-                                "the Deployment to end its pod",
-                                () ->
-                                        set.api().findPod(pod.name()).stream()
-                                                        .allMatch(Pod::isDeleted)
-                                                ? ""
-                                                : "it has not been deleted");
+                Waiter.Condition ended =
+                        () ->
+                                set.api().findPod(pod.name()).stream().allMatch(Pod::isDeleted)
+                                        ? ""
+                                        : "it has not been deleted";
+                set.waiter().until("the Deployment to end its pod", ended);
             }
-            set.api().delete(pod, idle().made(pod) ? 1 : STOP_SECONDS);
+            set.api().delete(pod, templates().idle().made(pod) ? 1 : STOP_SECONDS);
         }
     }
 
     /** The release of the file that this pod runs; empty for the operator's own. */
     Optional<String> releaseOf(Pod pod) {
-        return Optional.ofNullable(
-                        images.releases().get(pod.image(templates().workload().container())))
+        return Optional.ofNullable(images.releases().get(pod.image(container())))
                 .filter(release -> !pod.isOriginal());
     }
 }

@@ -65,8 +65,16 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
                     "dnsPolicy",
                     "enableServiceLinks");
 
-    /** A pod template, and the variables of the Secret that it names. */
-    record WithSecret(ObjectNode template, Map<String, String> secret) {}
+    /** A pod template, and the name and variables of its Secret. */
+    record WithSecret(ObjectNode template, String secretName, Map<String, String> secret) {
+        boolean made(Pod pod) {
+            return pod.isOf(template);
+        }
+
+        ObjectNode secretObject() {
+            return Json.secret(secretName, secret);
+        }
+    }
 
     ObjectNames names() {
         return new ObjectNames(workload.name());
@@ -92,12 +100,8 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
         ObjectNode nacos = nacos(template);
         nacos.remove(PROBES);
         mount(template, nacos, "/run/catamaran", "catamaran-run", Map.of("emptyDir", Map.of()));
-        mount(
-                template,
-                nacos,
-                "/etc/catamaran-servers",
-                "catamaran-servers",
-                Map.of("configMap", Map.of("name", names().servers())));
+        Map<String, ?> choices = Map.of("configMap", Map.of("name", names().servers()));
+        mount(template, nacos, "/etc/catamaran-servers", "catamaran-servers", choices);
         ObjectNode member = nacos.deepCopy().put("name", MEMBER).put("image", target.image());
         member.remove(List.of("ports", "lifecycle"));
         supervise(nacos, ChosenServer.NACOS1);
@@ -108,12 +112,7 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
                     .set("requests", Json.of(Map.of("cpu", "10m", "memory", "16Mi")));
         }
         member.set("readinessProbe", portProbe());
-        mount(
-                template,
-                member,
-                SETTINGS,
-                "catamaran-settings",
-                Map.of("secret", Map.of("secretName", names().servers())));
+        mount(template, member, SETTINGS, "catamaran-settings", secretVolume(names().servers()));
         member.withArrayProperty("env")
                 .addObject()
                 .put("name", "UPGRADE_POD_NAME")
@@ -128,13 +127,16 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
         variables.forEach((name, value) -> setVariable(member, name, value));
         template.withArray("/spec/containers").add(member);
         Map<String, String> secret = new TreeMap<>();
-        settings.forEach(
-                (pod, one) ->
-                        secret.put(
-                                pod,
-                                Json.canonical(
-                                        JsonMapper.shared().readTree(one.process().toJson()))));
-        return stamped(template, secret);
+        for (Map.Entry<String, ContainerSettings> pod : settings.entrySet()) {
+            byte[] process = pod.getValue().process().toJson();
+            secret.put(pod.getKey(), Json.canonical(JsonMapper.shared().readTree(process)));
+        }
+        return stamped(template, names().servers(), secret);
+    }
+
+    /** The operator's own template. */
+    WithSecret original() {
+        return new WithSecret((ObjectNode) workload.template(), names().servers(), Map.of());
     }
 
     /** For dry runs: the template that comes between the operator's and the target's. */
@@ -163,16 +165,13 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
         if (!nacos.has("startupProbe")
                 && nacos.get("livenessProbe") instanceof ObjectNode liveness) {
             // Nacos 3.x starts more slowly, and a delay that suited 2.x would have it killed
+            int failures = 300 + liveness.path("initialDelaySeconds").asInt(0) / 2;
+            ObjectNode startup = liveness.deepCopy().without("initialDelaySeconds");
             nacos.set(
                     "startupProbe",
-                    liveness.deepCopy()
-                            .put("periodSeconds", 2)
-                            .put(
-                                    "failureThreshold",
-                                    300 + liveness.path("initialDelaySeconds").asInt(0) / 2)
-                            .without("initialDelaySeconds"));
+                    startup.put("periodSeconds", 2).put("failureThreshold", failures));
         }
-        return stamped(next.template(), next.secret());
+        return stamped(next.template(), next.secretName(), next.secret());
     }
 
     /** A pod in which no server runs, and Catamaran can work on the claim. It is never ready. */
@@ -180,13 +179,13 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
         ObjectNode template = base();
         ObjectNode nacos = nacos(template).put("image", target.image());
         nacos.remove(PROBES).remove("lifecycle");
-        nacos.set("command", Json.of(List.of("sleep", "86400")));
+        setCommand(nacos, List.of("sleep", "86400"));
         if (target.isDeployment()) {
             // its controller deletes the pod first, and the kubelet keeps to that grace period
             template.withObject("/spec").put("terminationGracePeriodSeconds", 1);
         }
         nacos.set("readinessProbe", portProbe());
-        return stamped(template, Map.of());
+        return stamped(template, names().servers(), Map.of());
     }
 
     private WithSecret nacos(ContainerSettings settings, String image, String secretName) {
@@ -199,16 +198,14 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
             // as patient as before, but clients are not kept from a server that has started
             int period = probe.path("periodSeconds").asInt(10);
             int delay = probe.path("initialDelaySeconds").asInt(0);
-            probe.put(
-                            "failureThreshold",
-                            probe.path("failureThreshold").asInt(3) + (delay + period - 1) / period)
-                    .remove("initialDelaySeconds");
+            int failures = probe.path("failureThreshold").asInt(3) + (delay + period - 1) / period;
+            probe.put("failureThreshold", failures).remove("initialDelaySeconds");
         }
         Map<String, String> variables = new TreeMap<>(settings.nacos2());
         if (addresses.size() > 1 && !workload.variable("JAVA_OPT").contains(SHORT_DNS_CACHE)) {
             shortenDnsCache(nacos, variables);
         }
-        return stamped(template, overlay(nacos, secretName, variables, settings));
+        return stamped(template, secretName, overlay(nacos, secretName, variables, settings));
     }
 
     /**
@@ -250,7 +247,7 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
         nacos.set("resources", helperResources("512Mi"));
         Map<String, String> secret = overlay(nacos, name, variables, settings);
         template.withArray("/spec/containers").add(nacos);
-        return stamped(template, secret);
+        return stamped(template, name, secret);
     }
 
     /**
@@ -265,7 +262,7 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
                 image -> addSleeper(template, "nacos-" + nacosImages.indexOf(image), image));
         for (JsonNode own : Workload.containers(workload.template())) {
             addSleeper(template, "own-" + Json.text(own, "/name"), Json.text(own, "/image"))
-                    .put("imagePullPolicy", own.path("imagePullPolicy").asString("IfNotPresent"));
+                    .put("imagePullPolicy", pullPolicy(own));
         }
         return template;
     }
@@ -276,12 +273,8 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
     ObjectNode claimProbe(Set<String> nodes) {
         ObjectNode template = helperPod(names().probe());
         WorkloadEdits.requireNodes(template, nodes);
-        mount(
-                template,
-                addSleeper(template, MEMBER, target.image()),
-                DATA,
-                "data",
-                Map.of("persistentVolumeClaim", Map.of("claimName", names().data())));
+        ObjectNode sleeper = addSleeper(template, MEMBER, target.image());
+        mount(template, sleeper, DATA, "data", claimVolume(names().data()));
         return template;
     }
 
@@ -341,18 +334,17 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
     }
 
     ObjectNode helperContainer(String name, String image, List<String> command, String memory) {
-        ObjectNode container =
-                Json.object()
-                        .put("name", name)
-                        .put("image", image)
-                        .put(
-                                "imagePullPolicy",
-                                workload.nacos().path("imagePullPolicy").asString("IfNotPresent"));
-        container.set("command", Json.of(command.stream().map(Json::literal).toList()));
+        ObjectNode container = Json.object().put("name", name).put("image", image);
+        container.put("imagePullPolicy", pullPolicy(workload.nacos()));
+        setCommand(container, command);
         if (workload.nacos().get("securityContext") instanceof ObjectNode context) {
             container.set("securityContext", context);
         }
         return container.set("resources", helperResources(memory));
+    }
+
+    private static String pullPolicy(JsonNode container) {
+        return container.path("imagePullPolicy").asString("IfNotPresent");
     }
 
     /** A quota may demand limits, and then the servers have them too. */
@@ -391,7 +383,7 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
     }
 
     private ObjectNode nacos(ObjectNode template) {
-        return (ObjectNode) Json.named(template.at("/spec/containers"), workload.container());
+        return (ObjectNode) Json.container(template, workload.container());
     }
 
     /** A probe that needs a quorum would keep OrderedReady from ever starting the second pod. */
@@ -402,16 +394,14 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
     }
 
     private static void supervise(ObjectNode container, ChosenServer server) {
-        container.set(
-                "command",
-                Json.of(
-                        List.of(
-                                "sh",
-                                "-c",
-                                Json.literal(Resources.text("kubernetes/supervise.sh")),
-                                "supervise",
-                                server.key(),
-                                Integer.toString(server.stopSeconds))));
+        String script = Resources.text("kubernetes/supervise.sh");
+        setCommand(
+                container,
+                List.of("sh", "-c", script, "supervise", server.key(), "" + server.stopSeconds));
+    }
+
+    private static void setCommand(ObjectNode container, List<String> words) {
+        container.set("command", Json.of(words.stream().map(Json::literal).toList()));
     }
 
     /**
@@ -445,18 +435,12 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
                 continue;
             }
             // Helm restores the entries of env, which beat the Secret
-            if (workload.gives(name)
-                    && !workload.variable(name).isEmpty()
-                    && json.contains(reference)) {
-                boolean appends =
-                        name.endsWith("_PARAM") && value.startsWith(workload.variable(name));
-                secret.put(
-                        OWN_PREFIX + name,
-                        appends ? value.substring(workload.variable(name).length()) : value);
-                json =
-                        json.replace(
-                                reference,
-                                (appends ? reference : "") + "${" + OWN_PREFIX + name + "}");
+            String own = workload.gives(name) ? workload.variable(name) : "";
+            if (!own.isEmpty() && json.contains(reference)) {
+                boolean appends = name.endsWith("_PARAM") && value.startsWith(own);
+                secret.put(OWN_PREFIX + name, appends ? value.substring(own.length()) : value);
+                String standIn = "${" + OWN_PREFIX + name + "}";
+                json = json.replace(reference, appends ? reference + standIn : standIn);
             } else {
                 secret.put(name, value);
             }
@@ -495,6 +479,14 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
         container.withArrayProperty("env").addObject().put("name", name).put("value", value);
     }
 
+    static Map<String, ?> claimVolume(String claim) {
+        return Map.of("persistentVolumeClaim", Map.of("claimName", claim));
+    }
+
+    static Map<String, ?> secretVolume(String secret) {
+        return Map.of("secret", Map.of("secretName", secret));
+    }
+
     static void mount(
             ObjectNode template,
             ObjectNode container,
@@ -510,12 +502,17 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
     }
 
     /** The digest covers the Secret, because a running pod does not follow its changes. */
-    private static WithSecret stamped(ObjectNode template, Map<String, String> secret) {
+    private static WithSecret stamped(
+            ObjectNode template, String name, Map<String, String> secret) {
         String text = Json.canonical(Json.of(List.of(template, secret)));
         String digest = UUID.nameUUIDFromBytes(text.getBytes(UTF_8)).toString();
         // a part is enough to tell templates apart, and too little to confirm a guessed secret
         template.withObject("/metadata/annotations").put(DIGEST, digest.substring(0, 8));
-        return new WithSecret(template, secret);
+        return new WithSecret(template, name, secret);
+    }
+
+    static boolean isHelper(JsonNode object) {
+        return object.at("/metadata/labels").has(HELPER_LABEL);
     }
 
     static String digest(JsonNode template) {

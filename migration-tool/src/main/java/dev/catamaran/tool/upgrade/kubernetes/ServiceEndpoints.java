@@ -43,14 +43,11 @@ final class ServiceEndpoints implements TrafficControl {
     }
 
     private List<JsonNode> services() throws IOException, InterruptedException {
-        JsonNode set = api.get().get(Kind.of(target), target.workload());
-        return new Workload(set, target.container())
-                .ownServices(api.get().list(Kind.SERVICE)).stream()
-                        .filter(
-                                service ->
-                                        !Json.name(service)
-                                                .equals(Json.text(set, "/spec/serviceName")))
-                        .toList();
+        Workload workload = api.get().workload(target);
+        String namesPods = Json.text(workload.json(), "/spec/serviceName");
+        return workload.ownServices(api.get().list(Kind.SERVICE)).stream()
+                .filter(service -> !Json.name(service).equals(namesPods))
+                .toList();
     }
 
     @Override
@@ -84,11 +81,8 @@ final class ServiceEndpoints implements TrafficControl {
         for (String address : addresses) {
             Optional<JsonNode> pod = api.get().find(Kind.POD, Kubernetes.pod(address));
             if (pod.isPresent()) {
-                set(
-                        Kind.POD,
-                        pod.get(),
-                        "/metadata/labels/" + LABEL,
-                        !excluded.isEmpty() && !excluded.contains(address));
+                boolean serves = !excluded.isEmpty() && !excluded.contains(address);
+                set(Kind.POD, pod.get(), "/metadata/labels/" + LABEL, serves);
             }
         }
     }
@@ -102,11 +96,7 @@ final class ServiceEndpoints implements TrafficControl {
                 present
                         ? Workload.add(path, "true")
                         : Json.of(Map.of("op", "remove", "path", path));
-        if (api.get()
-                        .patch(kind, Json.name(object), Json.of(List.of(change)), false)
-                        .at(path)
-                        .isMissingNode()
-                == present) {
+        if (api.get().change(kind, Json.name(object), change).at(path).isMissingNode() == present) {
             throw new IOException(
                     "the %s %s did not take the change of %s"
                             .formatted(kind.title, Json.name(object), path));
@@ -124,13 +114,8 @@ final class ServiceEndpoints implements TrafficControl {
         Path input = Files.createTempFile("catamaran-script", ".sh");
         try {
             ByteArrayOutputStream out = new ByteArrayOutputStream();
-            api.get()
-                    .exec(
-                            pod,
-                            target.container(),
-                            "bash -s",
-                            Optional.of(Files.writeString(input, script)),
-                            out);
+            Files.writeString(input, script);
+            api.get().exec(pod, target.container(), "bash -s", Optional.of(input), out);
             return out.toString(StandardCharsets.UTF_8);
         } finally {
             Files.delete(input);

@@ -2,12 +2,11 @@ package dev.catamaran.tool.upgrade.kubernetes;
 
 import static dev.catamaran.tool.upgrade.container.ContainerShell.HOME;
 
+import dev.catamaran.tool.upgrade.container.Container;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -48,7 +47,7 @@ record Workload(JsonNode json, String container) {
     }
 
     JsonNode nacos() {
-        return Json.named(template().at("/spec/containers"), container);
+        return Json.container(template(), container);
     }
 
     /**
@@ -73,15 +72,7 @@ record Workload(JsonNode json, String container) {
 
     /** The variables in the output of {@link #PRINT_VARIABLES}. */
     static Map<String, String> parseVariables(String environ) {
-        return Stream.of(environ.split("\0"))
-                .map(one -> one.split("=", 2))
-                .filter(pair -> pair.length == 2)
-                .collect(
-                        Collectors.toMap(
-                                pair -> pair[0],
-                                pair -> pair[1],
-                                (first, last) -> last,
-                                TreeMap::new));
+        return Container.parseVariables(Stream.of(environ.split("\0")));
     }
 
     Kind kind() {
@@ -226,16 +217,8 @@ record Workload(JsonNode json, String container) {
             while (taken.contains(free)) {
                 free++;
             }
-            patch.add(
-                    add(
-                            "/spec/ports/-",
-                            Map.of(
-                                    "name",
-                                    "console-" + free,
-                                    "port",
-                                    free,
-                                    "targetPort",
-                                    consolePort)));
+            ObjectNode port = Json.object().put("name", "console-" + free).put("port", free);
+            patch.add(add("/spec/ports/-", port.put("targetPort", consolePort)));
         }
         return patch;
     }

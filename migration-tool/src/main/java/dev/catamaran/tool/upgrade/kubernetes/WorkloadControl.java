@@ -25,6 +25,10 @@ record WorkloadControl(ApiClient api, Waiter waiter, PodTemplates templates) {
         return templates.workload();
     }
 
+    private JsonNode live() throws IOException, InterruptedException {
+        return api.get(workload().kind(), workload().name());
+    }
+
     private ObjectNames names() {
         return templates.names();
     }
@@ -62,19 +66,17 @@ record WorkloadControl(ApiClient api, Waiter waiter, PodTemplates templates) {
     }
 
     /** From now on, a new pod comes from this template. */
-    void use(PodTemplates.WithSecret next, String secretName)
-            throws IOException, InterruptedException {
-        JsonNode current = api.get(workload().kind(), workload().name());
-        if (PodTemplates.digest(current.at("/spec/template"))
+    void use(PodTemplates.WithSecret next) throws IOException, InterruptedException {
+        if (PodTemplates.digest(live().at("/spec/template"))
                 .equals(PodTemplates.digest(next.template()))) {
             return;
         }
-        api.apply(Kind.SECRET, Json.secret(secretName, next.secret()));
+        api.apply(Kind.SECRET, next.secretObject());
         if (api.find(Kind.CONFIG_MAP, names().servers()).isEmpty()) {
             ObjectNode choices = Kind.CONFIG_MAP.named(names().servers());
-            names().pods(workload().replicas())
-                    .forEach(
-                            pod -> choices.withObject("/data").put(pod, ChosenServer.NACOS1.key()));
+            for (String pod : names().pods(workload().replicas())) {
+                choices.withObject("/data").put(pod, ChosenServer.NACOS1.key());
+            }
             api.apply(Kind.CONFIG_MAP, choices);
         }
         long generation =
@@ -82,10 +84,7 @@ record WorkloadControl(ApiClient api, Waiter waiter, PodTemplates templates) {
         waiter.until(
                 "the StatefulSet's controller",
                 () ->
-                        api.get(workload().kind(), workload().name())
-                                                .at("/status/observedGeneration")
-                                                .asLong(0)
-                                        >= generation
+                        live().at("/status/observedGeneration").asLong(0) >= generation
                                 ? ""
                                 : "it has not seen the new template");
     }
@@ -97,23 +96,14 @@ record WorkloadControl(ApiClient api, Waiter waiter, PodTemplates templates) {
 
     private JsonNode set(JsonNode template, JsonNode strategy, boolean dryRun)
             throws IOException, InterruptedException {
-        return api.patch(
-                workload().kind(),
-                workload().name(),
-                Json.of(
-                        List.of(
-                                add("/spec/" + workload().strategyKey(), strategy),
-                                add("/spec/template", template))),
-                dryRun);
+        JsonNode first = add("/spec/" + workload().strategyKey(), strategy);
+        JsonNode patch = Json.of(List.of(first, add("/spec/template", template)));
+        return api.patch(workload().kind(), workload().name(), patch, dryRun);
     }
 
     /** Says what a new pod of this name will run. */
     void choose(String pod, ChosenServer server) throws IOException, InterruptedException {
-        api.patch(
-                Kind.CONFIG_MAP,
-                names().servers(),
-                Json.of(List.of(add("/data/" + pod, server.key()))),
-                false);
+        api.change(Kind.CONFIG_MAP, names().servers(), add("/data/" + pod, server.key()));
     }
 
     /**
@@ -135,7 +125,7 @@ record WorkloadControl(ApiClient api, Waiter waiter, PodTemplates templates) {
         // without the budget no pod was replaced, and the saved template may differ from the
         // operator's
         if (api.find(Kind.DISRUPTION_BUDGET, names().upgrade()).isPresent()) {
-            JsonNode live = api.get(workload().kind(), workload().name()).at("/spec/template");
+            JsonNode live = live().at("/spec/template");
             // an interrupted stop has left the operator's pod, and the new claim is still empty
             boolean unfilled =
                     WorkloadEdits.hasAddedClaim(template)

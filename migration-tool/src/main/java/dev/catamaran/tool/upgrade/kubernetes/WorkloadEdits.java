@@ -54,10 +54,8 @@ final class WorkloadEdits {
     /** The pod of a StatefulSet keeps its host name anyway. */
     static Workload withIdentity(Workload workload, Pod running, RaftIdentity identity) {
         Workload copy = editableCopy(workload);
-        identity.variables()
-                .forEach(
-                        (name, value) ->
-                                PodTemplates.setVariable((ObjectNode) copy.nacos(), name, value));
+        ObjectNode nacos = (ObjectNode) copy.nacos();
+        identity.variables().forEach((name, value) -> PodTemplates.setVariable(nacos, name, value));
         if (identity.ip().isEmpty() && copy.kind() == Kind.DEPLOYMENT) {
             copy.template()
                     .withObject("/spec")
@@ -111,17 +109,9 @@ final class WorkloadEdits {
     }
 
     private static JsonNode term(String node) {
-        return Json.of(
-                Map.of(
-                        "matchFields",
-                        List.of(
-                                Map.of(
-                                        "key",
-                                        "metadata.name",
-                                        "operator",
-                                        "In",
-                                        "values",
-                                        List.of(node)))));
+        Map<String, ?> match =
+                Map.of("key", "metadata.name", "operator", "In", "values", List.of(node));
+        return Json.of(Map.of("matchFields", List.of(match)));
     }
 
     /** Puts the data of a single server on a claim. */
@@ -130,12 +120,9 @@ final class WorkloadEdits {
         ObjectNode nacos = (ObjectNode) copy.nacos();
         Json.remove(
                 nacos, "volumeMounts", mount -> Workload.mountPath(mount).equals(Workload.DATA));
+        Map<String, ?> source = PodTemplates.claimVolume(claim);
         PodTemplates.mount(
-                (ObjectNode) copy.template(),
-                nacos,
-                Workload.DATA,
-                ADDED_VOLUME,
-                Map.of("persistentVolumeClaim", Map.of("claimName", claim)));
+                (ObjectNode) copy.template(), nacos, Workload.DATA, ADDED_VOLUME, source);
         if (copy.kind() == Kind.DEPLOYMENT) {
             // a rolling update would start a second server on the same files
             copy.json().withObject("/spec").putObject("strategy").put("type", "Recreate");

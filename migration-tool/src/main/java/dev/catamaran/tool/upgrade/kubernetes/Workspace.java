@@ -2,6 +2,7 @@ package dev.catamaran.tool.upgrade.kubernetes;
 
 import dev.catamaran.tool.upgrade.container.ReleaseImages;
 import dev.catamaran.tool.upgrade.container.SavedFiles;
+import dev.catamaran.tool.upgrade.file.Kubernetes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,6 +34,10 @@ record Workspace(Path root) {
 
     JsonNode statefulSet() throws IOException {
         return Json.parse(saved().read(STATEFUL_SET));
+    }
+
+    Workload workload(Kubernetes target) throws IOException {
+        return new Workload(statefulSet(), target.container());
     }
 
     void save(ReleaseImages images) throws IOException {
