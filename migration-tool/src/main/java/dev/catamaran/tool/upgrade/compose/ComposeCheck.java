@@ -136,8 +136,7 @@ final class ComposeCheck extends EngineCheck {
     @Override
     protected void helpers(UpgradeFile file) throws IOException, InterruptedException {
         if (compose.services().values().stream().anyMatch(model::usesHostNetwork)) {
-            requireFreePorts(
-                    engine, "the trial start", EnginePlatform.trialPort(file.addresses().stream()));
+            requireFreePorts(engine, "the trial start", EnginePlatform.trialPort(file.addresses()));
         }
         Member firstNode = Workspace.member(file.addresses().get(0));
         List<String> names = new ArrayList<>(List.of(Workspace.TRIAL, Workspace.TOOL));
@@ -153,13 +152,10 @@ final class ComposeCheck extends EngineCheck {
             }
         }
         names.retainAll(model.serviceNames());
-        names.forEach(
-                name ->
-                        add(
-                                "",
-                                "service-exists",
-                                "the driver adds a service %s, and the project has one"
-                                        .formatted(name),
-                                "remove or rename yours"));
+        for (String name : names) {
+            String evidence =
+                    "the driver adds a service %s, and the project has one".formatted(name);
+            add("", "service-exists", evidence, "remove or rename yours");
+        }
     }
 }

@@ -44,11 +44,8 @@ public record ComposeInit(
         List<Container> running =
                 all.stream()
                         .filter(Container::isRunning)
-                        .filter(
-                                one ->
-                                        model.serviceNames().stream()
-                                                .anyMatch(
-                                                        name -> one.serves(model.project(), name)))
+                        .filter(one -> model.serviceNames().contains(one.label("service")))
+                        .filter(one -> one.serves(model.project(), one.label("service")))
                         .toList();
         Map<String, String> services = services(model.project(), running, findings);
         if (services.isEmpty()) {
@@ -126,8 +123,8 @@ public record ComposeInit(
                         .filter(
                                 one ->
                                         (one.name() + one.imageName())
-                                                        .matches(".*(nacos|register).*")
-                                                && !one.imageName().contains("mysql"))
+                                                .matches(".*(nacos|register).*"))
+                        .filter(one -> !one.imageName().contains("mysql"))
                         .findFirst();
         if (ownBuild.isPresent()
                 && lists.isEmpty()
@@ -153,12 +150,11 @@ public record ComposeInit(
         for (String entry : lists.get(0)) {
             Optional<Member> member = Member.parse(entry);
             Optional<Container> container =
-                    running.stream()
-                            .filter(
-                                    one ->
-                                            member.isPresent()
-                                                    && one.isReachedAs(member.get().host()))
-                            .findFirst();
+                    member.flatMap(
+                            at ->
+                                    running.stream()
+                                            .filter(one -> one.isReachedAs(at.host()))
+                                            .findFirst());
             if (container.isPresent()) {
                 services.put(member.orElseThrow().toString(), container.get().label("service"));
             } else {
@@ -177,11 +173,9 @@ public record ComposeInit(
 
     private String head(String project, Map<String, String> services) {
         StringBuilder nodes = new StringBuilder();
+        String line = "  - {address: %s, service: %s}\n";
         services.forEach(
-                (address, service) ->
-                        nodes.append(
-                                "  - {address: %s, service: %s}\n"
-                                        .formatted(quoted(address), quoted(service))));
+                (at, service) -> nodes.append(line.formatted(quoted(at), quoted(service))));
         return Resources.text("compose/upgrade.yaml")
                 .formatted(
                         quoted(project),

@@ -160,12 +160,9 @@ final class ComposeModel {
             if (port.path("target").asInt(0) == httpPort && published.matches("[1-9]\\d{0,4}")) {
                 ObjectNode grpc = (ObjectNode) port.deepCopy();
                 grpc.remove("name");
+                grpc.put("target", httpPort + GRPC_OFFSET);
                 missing.add(
-                        grpc.put("target", httpPort + GRPC_OFFSET)
-                                .put(
-                                        "published",
-                                        Integer.toString(
-                                                Integer.parseInt(published) + GRPC_OFFSET)));
+                        grpc.put("published", "" + (Integer.parseInt(published) + GRPC_OFFSET)));
             }
         }
         return missing;
@@ -177,12 +174,7 @@ final class ComposeModel {
         if (!keepsData(service)) {
             String volume = dataVolume(service);
             copy.root.withObjectProperty("volumes").putObject(volume).put("external", true);
-            copy.edit(service)
-                    .withArrayProperty("volumes")
-                    .addObject()
-                    .put("type", "volume")
-                    .put("source", volume)
-                    .put("target", DATA);
+            addMount(copy.edit(service), "volume", volume, DATA);
         }
         return copy;
     }
@@ -224,12 +216,7 @@ final class ComposeModel {
 
     ComposeModel withBindMount(String service, Path source, String target, boolean readOnly) {
         ComposeModel copy = copy();
-        copy.edit(service)
-                .withArrayProperty("volumes")
-                .addObject()
-                .put("type", "bind")
-                .put("source", escaped(source.toString()))
-                .put("target", target)
+        addMount(copy.edit(service), "bind", escaped(source.toString()), target)
                 .put("read_only", readOnly)
                 // under SELinux, a container could not read it otherwise
                 .putObject("bind")
@@ -256,16 +243,18 @@ final class ComposeModel {
             } else if (target(mount).equals(MountPoints.CONF)
                     && mount.path("type").asString("").equals("bind")) {
                 for (String file : MountPoints.CONF_FILES) {
-                    added.withArrayProperty("volumes")
-                            .addObject()
-                            .put("type", "bind")
-                            .put("source", mount.path("source").asString() + "/" + file)
-                            .put("target", MountPoints.CONF + "/" + file);
+                    String source = mount.path("source").asString() + "/" + file;
+                    addMount(added, "bind", source, MountPoints.CONF + "/" + file);
                 }
             }
         }
         copy.root.withObjectProperty("services").set(helper, added.put("restart", restart));
         return copy;
+    }
+
+    private static ObjectNode addMount(ObjectNode service, String type, String source, String at) {
+        ObjectNode mount = service.withArrayProperty("volumes").addObject();
+        return mount.put("type", type).put("source", source).put("target", at);
     }
 
     private ComposeModel copy() {

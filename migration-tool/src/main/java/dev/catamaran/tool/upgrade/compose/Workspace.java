@@ -110,13 +110,11 @@ record Workspace(Path base, Compose compose, Optional<Node> companion) {
         ComposeModel model = model();
         for (Map.Entry<String, String> node : compose.services().entrySet()) {
             String service = node.getValue();
+            ContainerSettings settings = saved().forImage(saved().settings(service), image);
             model =
                     model.withDataVolume(service)
                             .withGrpcPorts(service, member(node.getKey()).port())
-                            .withImage(
-                                    service,
-                                    image,
-                                    saved().forImage(saved().settings(service), image).nacos2());
+                            .withImage(service, image, settings.nacos2());
             if (isNacos3) {
                 model = model.forNacos3(service, ConsolePorts.saved(saved(), service));
             }
@@ -131,12 +129,10 @@ record Workspace(Path base, Compose compose, Optional<Node> companion) {
 
     ComposeModel helpers(String service) throws IOException {
         ContainerSettings settings = saved().settings(service);
+        Map<String, String> trial = ImageVariables.atPort(settings.trial(), trialPort());
         ComposeModel model =
                 model().withHelper(TRIAL, service, "no")
-                        .withImage(
-                                TRIAL,
-                                compose.nacos2Image(),
-                                ImageVariables.atPort(settings.trial(), trialPort()))
+                        .withImage(TRIAL, compose.nacos2Image(), trial)
                         .withHelper(TOOL, service, "no")
                         .withBindMount(TOOL, folder(), MOUNTED, false);
         if (companion.isPresent()) {
@@ -177,7 +173,7 @@ record Workspace(Path base, Compose compose, Optional<Node> companion) {
     }
 
     int trialPort() {
-        return EnginePlatform.trialPort(compose.services().keySet().stream());
+        return EnginePlatform.trialPort(compose.services().keySet());
     }
 
     /** Writes the smallest change to the operator's files, and says what to do with it. */

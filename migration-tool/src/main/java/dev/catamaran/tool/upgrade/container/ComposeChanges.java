@@ -52,14 +52,12 @@ public final class ComposeChanges {
             Optional<String> volume) {
         ObjectNode service =
                 root.withObjectProperty("services").putObject(name).put("image", image);
-        new TreeMap<>(wanted)
-                .forEach(
-                        (variable, value) -> {
-                            if (!value.equals(own.get(variable))) {
-                                service.withObjectProperty("environment")
-                                        .put(variable, shown(name, variable, value));
-                            }
-                        });
+        Map<String, String> changed = new TreeMap<>(wanted);
+        changed.entrySet().removeAll(own.entrySet());
+        changed.forEach(
+                (key, value) ->
+                        service.withObjectProperty("environment")
+                                .put(key, shown(name, key, value)));
         if (!ports.isEmpty()) {
             service.set("ports", JsonMapper.shared().valueToTree(ports));
         }

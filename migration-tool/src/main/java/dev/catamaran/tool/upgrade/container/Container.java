@@ -94,6 +94,10 @@ public record Container(JsonNode json) {
                 .toList();
     }
 
+    public List<String> mountPoints() {
+        return mounts().stream().map(Mount::target).toList();
+    }
+
     public boolean hasVolume(String name) {
         return mounts().stream().anyMatch(mount -> mount.volume().equals(name));
     }

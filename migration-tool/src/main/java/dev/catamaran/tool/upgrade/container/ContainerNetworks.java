@@ -19,10 +19,6 @@ import java.util.stream.Stream;
  */
 record ContainerNetworks(UpgradeFile file, EnginePlatform platform) implements PacketFilter.Nodes {
 
-    private Optional<Container> running(String address) throws IOException, InterruptedException {
-        return platform.container(address).filter(Container::isRunning);
-    }
-
     private Bash bash(String address, String... command) {
         return Bash.of(
                 platform.engine(address).programs(),
@@ -35,11 +31,8 @@ record ContainerNetworks(UpgradeFile file, EnginePlatform platform) implements P
         // the host's network stays while its container is stopped
         return platform.container(address)
                 .filter(one -> one.isRunning() || one.usesHostNetwork())
-                .map(
-                        one ->
-                                new PacketFilter.Network(
-                                        bash(address, "bash", "-s"),
-                                        one.usesHostNetwork() ? "" : one.pid()));
+                .map(one -> one.usesHostNetwork() ? "" : one.pid())
+                .map(pid -> new PacketFilter.Network(bash(address, "bash", "-s"), pid));
     }
 
     @Override
@@ -52,7 +45,8 @@ record ContainerNetworks(UpgradeFile file, EnginePlatform platform) implements P
         Set<String> peers = new TreeSet<>();
         for (Node server :
                 Stream.concat(file.nodes().stream(), file.companion().stream()).toList()) {
-            Optional<Container> container = running(server.address());
+            Optional<Container> container =
+                    platform.container(server.address()).filter(Container::isRunning);
             container.ifPresent(one -> peers.addAll(one.addresses()));
             if (!platform.engine(server.address()).isLocal()) {
                 peers.add(

@@ -30,7 +30,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -92,24 +91,15 @@ public record ContainerSettings(
     public ContainerSettings withPlugins(List<List<String>> ofImages, List<String> mounts) {
         Predicate<String> mounted =
                 plugin -> mounts.stream().anyMatch(Path.of(HOME, plugin)::startsWith);
+        List<String> kept =
+                report.lostPlugins().stream().filter(Plugins::isLoaded).filter(mounted).toList();
         List<List<String>> later =
                 ofImages.stream()
-                        .map(
-                                own ->
-                                        Stream.concat(
-                                                        own.stream().filter(mounted.negate()),
-                                                        report.lostPlugins().stream()
-                                                                .filter(Plugins::isLoaded)
-                                                                .filter(mounted))
-                                                .toList())
+                        .map(own -> own.stream().filter(mounted.negate()).toList())
+                        .map(own -> DockerEngine.join(own, kept))
                         .toList();
-        return new ContainerSettings(
-                process,
-                report.withPlugins(later, DatabaseSettings.of(process).direct()),
-                member,
-                nacos2,
-                companion,
-                trial);
+        SettingsReport judged = report.withPlugins(later, DatabaseSettings.of(process).direct());
+        return new ContainerSettings(process, judged, member, nacos2, companion, trial);
     }
 
     /**
@@ -158,9 +148,9 @@ public record ContainerSettings(
                         .filter(
                                 one ->
                                         one.getKey().matches(SECRET_VARIABLE)
-                                                && !one.getValue().isEmpty()
-                                                && !process.environment().containsKey(one.getKey()))
+                                                && !one.getValue().isEmpty())
                         .map(Map.Entry::getKey)
+                        .filter(name -> !process.environment().containsKey(name))
                         .toList();
         return names.isEmpty()
                 ? Optional.empty()
@@ -197,13 +187,11 @@ public record ContainerSettings(
         Map<String, String> arguments = new TreeMap<>(command.arguments());
         // the report opens this file, so it must be the copy's
         arguments.computeIfPresent("logging.config", (key, file) -> file.replace(HOME + "/", ""));
+        JavaCommand inCopy =
+                new JavaCommand(command.options(), arguments, command.flags(), command.jar());
         ProcessSettings local =
                 new ProcessSettings(
-                        process.version(),
-                        process.files(),
-                        new JavaCommand(
-                                command.options(), arguments, command.flags(), command.jar()),
-                        process.environment());
+                        process.version(), process.files(), inCopy, process.environment());
         SettingsReport report =
                 SettingsReport.of(
                         copy.home(),
@@ -270,6 +258,14 @@ public record ContainerSettings(
                         + " as the official images do, so it is probably a project's own build,"
                         + " whose changes the target would lack",
                 Finding.OTHER_WAYS);
+    }
+
+    /** The HTTP port inside the container. */
+    public int port() {
+        return process.properties()
+                .get("server.port")
+                .map(Integer::parseInt)
+                .orElse(Member.DEFAULT_PORT);
     }
 
     /** The path before {@code /v1}; a slash alone for the root. */

@@ -2,10 +2,10 @@ package dev.catamaran.tool.upgrade.container;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.catamaran.registry.settings.NacosProperties;
 import dev.catamaran.tool.companion.Nacos3Settings;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.release.NacosReleases;
+import dev.catamaran.tool.upgrade.callers.AccessLog;
 import dev.catamaran.tool.upgrade.file.EngineDeployment;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
 import dev.catamaran.tool.upgrade.file.Way;
@@ -121,17 +121,14 @@ public abstract class EngineCheck {
         ContainerSettings.judge(settings, true, false, Set.of()).findings().stream()
                 .filter(finding -> !finding.check().equals("setting-dropped"))
                 .forEach(found::add);
-        return found.isEmpty()
-                ? way.settings(companion, first.orElseThrow().contextPath(), via, true)
-                        + DelayWrites.setting(
-                                way,
-                                List.copyOf(shells.keySet()),
-                                node ->
-                                        requireNonNull(shells.get(node))
-                                                .text(
-                                                        AccessLogScript.of(
-                                                                first.orElseThrow().contextPath())))
-                : "";
+        if (!found.isEmpty()) {
+            return "";
+        }
+        String contextPath = first.orElseThrow().contextPath();
+        AccessLog.Source logs =
+                node -> requireNonNull(shells.get(node)).text(AccessLogScript.of(contextPath));
+        return way.settings(companion, contextPath, via, true)
+                + DelayWrites.setting(way, List.copyOf(shells.keySet()), logs);
     }
 
     CheckResult runAndSave(
@@ -208,8 +205,7 @@ public abstract class EngineCheck {
                 Set<Integer> taken = chosen.computeIfAbsent(engine, any -> new HashSet<>());
                 taken.addAll(engine.usedPorts());
                 taken.addAll(ConsolePorts.publishedBy(engine.containers()));
-                NacosProperties properties = node.getValue().process().properties();
-                int console = Nacos3Settings.consolePort(properties);
+                int console = Nacos3Settings.consolePort(node.getValue().process().properties());
                 Container container = platform.existing(address);
                 if (container.usesHostNetwork() && !taken.add(console)) {
                     add(
@@ -219,20 +215,10 @@ public abstract class EngineCheck {
                                     .formatted(console),
                             "free it, or set nacos.console.port in the server's settings");
                 }
-                entries =
-                        ConsolePorts.choose(
-                                container,
-                                properties
-                                        .get("server.port")
-                                        .map(Integer::parseInt)
-                                        .orElse(Member.DEFAULT_PORT),
-                                console,
-                                taken);
-                entries.forEach(
-                        entry ->
-                                notes.add(
-                                        "%s: the console will be published as %s."
-                                                .formatted(address, entry)));
+                entries = ConsolePorts.choose(container, node.getValue().port(), console, taken);
+                for (String entry : entries) {
+                    notes.add(address + ": the console will be published as " + entry + ".");
+                }
             }
             ConsolePorts.save(platform.saved, platform.name(address), entries);
         }
@@ -275,9 +261,8 @@ public abstract class EngineCheck {
             for (String image : images) {
                 try {
                     if (isUsable(engine, image) && !releases.containsKey(image)) {
-                        releases.put(
-                                image,
-                                ReleaseImages.require(engine.shellIn(image).nacosVersion(), way));
+                        String release = engine.shellIn(image).nacosVersion();
+                        releases.put(image, ReleaseImages.require(release, way));
                     }
                 } catch (IOException e) {
                     add(
@@ -308,9 +293,8 @@ public abstract class EngineCheck {
      */
     private void roll(ClusterState cluster, ReleaseImages images) {
         if (!current
-                && !cluster.where(
-                                node -> node.release().filter(images::needRebuiltLogs).isPresent())
-                        .isEmpty()) {
+                && cluster.nodes().stream()
+                        .anyMatch(node -> node.runsRelease(images::needRebuiltLogs))) {
             add(
                     "",
                     "image",
@@ -343,23 +327,18 @@ public abstract class EngineCheck {
 
     protected void readSettings(Member node, DockerEngine engine, Container container)
             throws InterruptedException {
-        mounts.put(
-                node.toString(), container.mounts().stream().map(Container.Mount::target).toList());
+        String address = node.toString();
+        mounts.put(address, container.mountPoints());
         try {
             ContainerShell shell = engine.shell(container);
             ContainerSettings read = ContainerSettings.read(shell, container.started(), node, salt);
-            settings.put(node.toString(), read);
-            shells.put(node.toString(), shell);
-            findings.addAll(
-                    StaleDataCheck.find(
-                            node.toString(),
-                            read.process().version(),
-                            shell,
-                            (engine.isLocal() ? "" : "at " + engine.destination() + ", run ")
-                                    + "docker exec "
-                                    + container.name()));
+            settings.put(address, read);
+            shells.put(address, shell);
+            String where = engine.isLocal() ? "" : "at " + engine.destination() + ", run ";
+            String exec = where + "docker exec " + container.name();
+            findings.addAll(StaleDataCheck.find(address, read.process().version(), shell, exec));
         } catch (IOException e) {
-            findings.add(ContainerSettings.unreadable(node.toString(), e));
+            findings.add(ContainerSettings.unreadable(address, e));
         }
     }
 

@@ -92,9 +92,7 @@ public record EngineCleanup(EnginePlatform platform) implements Cleanup {
             if (one.node().equals(LOCAL)) {
                 Files.delete(Path.of(one.path()));
             } else {
-                platform.engine(one.node())
-                        .shell(platform.existing(one.node()))
-                        .text("rm -r " + OLD_DATA);
+                platform.shell(one.node()).text("rm -r " + OLD_DATA);
             }
         }
     }

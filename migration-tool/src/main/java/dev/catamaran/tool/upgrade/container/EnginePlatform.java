@@ -34,13 +34,13 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -79,8 +79,11 @@ public abstract class EnginePlatform implements ServerControl {
     }
 
     /** The port of a trial that shares the machine's ports with the servers and the companion. */
-    public static int trialPort(Stream<String> addresses) {
-        return addresses.mapToInt(one -> Member.parse(one).orElseThrow().port()).max().orElseThrow()
+    public static int trialPort(Collection<String> addresses) {
+        return addresses.stream()
+                        .mapToInt(one -> Member.parse(one).orElseThrow().port())
+                        .max()
+                        .orElseThrow()
                 + 20;
     }
 
@@ -175,6 +178,10 @@ public abstract class EnginePlatform implements ServerControl {
                 .orElseThrow(() -> new IOException(name(address) + " has no container"));
     }
 
+    ContainerShell shell(String address) throws IOException, InterruptedException {
+        return engine(address).shell(existing(address));
+    }
+
     protected void execute(Request request, List<String> command, Input input)
             throws StepFailedException, InterruptedException {
         try {
@@ -188,10 +195,8 @@ public abstract class EnginePlatform implements ServerControl {
     protected void docker(Request request, Optional<Container> container, String... arguments)
             throws StepFailedException, InterruptedException {
         if (container.isPresent()) {
-            execute(
-                    request,
-                    join(join(List.of("docker"), arguments), container.get().id()),
-                    Input.NONE);
+            List<String> command = join(List.of("docker"), arguments);
+            execute(request, join(command, container.get().id()), Input.NONE);
         }
     }
 
@@ -207,7 +212,7 @@ public abstract class EnginePlatform implements ServerControl {
             throws IOException, InterruptedException {
         String address = request.address();
         Path backup = SavedFiles.backup(saved.folder(), name(address) + "-running", ".tar");
-        engine(address).shell(existing(address)).saveArchive(PACK_HOME, backup);
+        shell(address).saveArchive(PACK_HOME, backup);
     }
 
     @Override
@@ -304,11 +309,9 @@ public abstract class EnginePlatform implements ServerControl {
         }
         String address = request.address();
         Path copy = SavedFiles.backup(saved.folder(), name(address) + "-stopped", ".tar");
+        List<String> read = List.of("docker", "cp", original.get().id() + ":" + DATA, "-");
         try (OutputStream out = Files.newOutputStream(copy)) {
-            engine(address).stream(
-                    List.of("docker", "cp", original.get().id() + ":" + DATA, "-"),
-                    Input.NONE,
-                    out);
+            engine(address).stream(read, Input.NONE, out);
         }
         String volume = "--volume=" + addedVolume(address).orElseThrow() + ":" + DATA;
         String fill = Bash.script("container/fill-volume.sh", "--strip-components=1");
@@ -328,12 +331,10 @@ public abstract class EnginePlatform implements ServerControl {
             return;
         }
         docker(request, trial(address), "rm", "--force", "--volumes");
+        Member node = Member.parse(address).orElseThrow();
         TrialClient.Exercise exercise =
                 context.trial()
-                        .begin(
-                                Member.parse(address).orElseThrow(),
-                                file.contextPath(),
-                                saved.settings(name(address)).report());
+                        .begin(node, file.contextPath(), saved.settings(name(address)).report());
         try {
             exerciseTrial(address, startTrial(request), exercise);
             provedTrials.add(definition);
@@ -440,9 +441,7 @@ public abstract class EnginePlatform implements ServerControl {
 
     @Override
     public String accessLog(String address) throws IOException, InterruptedException {
-        return engine(address)
-                .shell(existing(address))
-                .text(AccessLogScript.of(file.contextPath()));
+        return shell(address).text(AccessLogScript.of(file.contextPath()));
     }
 
     @Override

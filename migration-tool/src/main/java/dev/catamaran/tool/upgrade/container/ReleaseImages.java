@@ -5,6 +5,7 @@ import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.release.UpgradePolicy;
 import dev.catamaran.tool.upgrade.file.Way;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,14 +55,12 @@ public record ReleaseImages(Map<String, String> releases) {
 
     /** Whether a roll from this release through these images must rebuild its raft logs. */
     public boolean needRebuiltLogs(MemberVersion from) {
-        List<MemberVersion> way =
-                Stream.concat(
-                                Stream.of(from),
-                                versions().stream()
-                                        .map(NacosReleases::version)
-                                        .filter(one -> one.compareTo(from) > 0)
-                                        .sorted())
-                        .toList();
+        List<MemberVersion> way = new ArrayList<>(List.of(from));
+        versions().stream()
+                .map(NacosReleases::version)
+                .filter(one -> one.compareTo(from) > 0)
+                .sorted()
+                .forEachOrdered(way::add);
         return IntStream.range(1, way.size())
                 .anyMatch(i -> NacosReleases.needsRebuiltLogs(way.get(i - 1), way.get(i)));
     }

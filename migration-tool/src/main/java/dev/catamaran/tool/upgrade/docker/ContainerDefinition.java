@@ -132,26 +132,15 @@ record ContainerDefinition(
         return values("--publish").stream()
                 .map(Pattern.compile("(.*:|)" + machinePort + ":\\d+")::matcher)
                 .filter(Matcher::matches)
-                .flatMap(
-                        own ->
-                                IntStream.of(ports)
-                                        .mapToObj(
-                                                port ->
-                                                        "--publish="
-                                                                + own.group(1)
-                                                                + port
-                                                                + ":"
-                                                                + port))
+                .map(own -> "--publish=" + own.group(1))
+                .flatMap(at -> IntStream.of(ports).mapToObj(port -> at + port + ":" + port))
                 .toList();
     }
 
     boolean mayHaveSecretOptions() {
-        return options.stream()
-                .anyMatch(
-                        one ->
-                                one.matches(
-                                        "(?is)--(health-cmd|log-opt|label)=.*(pass|token|secret|auth|key|user|@|"
-                                            + " -u).*"));
+        String secret =
+                "(?is)--(health-cmd|log-opt|label)=.*(pass|token|secret|auth|key|user|@| -u).*";
+        return options.stream().anyMatch(one -> one.matches(secret));
     }
 
     String envFile() {
@@ -178,25 +167,15 @@ record ContainerDefinition(
     }
 
     List<String> connectCommand(String network) {
-        return join(
-                join(
-                        List.of("docker", "network", "connect"),
-                        networks.getOrDefault(network, List.of())),
-                network,
-                name);
+        List<String> own = networks.getOrDefault(network, List.of());
+        return join(join(List.of("docker", "network", "connect"), own), network, name);
     }
 
     /** The line with which an operator makes the same container. */
     String runLine(Path envFile) {
-        List<String> run =
-                join(
-                        List.of(
-                                "docker",
-                                "run",
-                                "--detach",
-                                "--name=" + name,
-                                "--env-file=" + envFile),
-                        join(options, image));
+        List<String> start =
+                List.of("docker", "run", "--detach", "--name=" + name, "--env-file=" + envFile);
+        List<String> run = join(start, join(options, image));
         return Stream.concat(Stream.of(run), networks.keySet().stream().map(this::connectCommand))
                 .map(ContainerDefinition::shellLine)
                 .collect(Collectors.joining(" && "));

@@ -42,6 +42,9 @@ final class DockerCheck extends EngineCheck {
                             + HOME
                             + "/(conf|init\\.d|bin|plugins)/(?!cluster\\.conf).+\\.\\w+)$");
 
+    private static final String ORCHESTRATOR_LABEL =
+            "(com\\.docker\\.swarm|io\\.kubernetes|com\\.hashicorp\\.nomad)\\..*";
+
     private final DockerHosts hosts;
     private final List<String> via;
     private final Map<String, Container> containers = new LinkedHashMap<>();
@@ -133,13 +136,14 @@ final class DockerCheck extends EngineCheck {
     static List<Finding> obstacles(Member node, Container container, List<Container> all) {
         List<Finding> found = new ArrayList<>();
         JsonNode host = container.json().path("HostConfig");
+        String subject = "the container " + container + " ";
         BiConsumer<String, String> refuse =
                 (check, what) ->
                         found.add(
                                 new Finding(
                                         node.toString(),
                                         check,
-                                        "the container " + container + " " + what,
+                                        subject + what,
                                         Finding.OTHER_WAYS));
         if (host.path("AutoRemove").asBoolean(false)) {
             refuse.accept(
@@ -148,10 +152,7 @@ final class DockerCheck extends EngineCheck {
                             + " so again");
         }
         if (container.json().at("/Config/Labels").propertyNames().stream()
-                .anyMatch(
-                        label ->
-                                label.matches(
-                                        "(com\\.docker\\.swarm|io\\.kubernetes|com\\.hashicorp\\.nomad)\\..*"))) {
+                .anyMatch(label -> label.matches(ORCHESTRATOR_LABEL))) {
             refuse.accept(
                     "supervisor",
                     "belongs to an orchestrator, which would start the old release again");
@@ -167,14 +168,12 @@ final class DockerCheck extends EngineCheck {
                 || container.mounts().contains(new Container.Mount(EnginePlatform.DATA, "", ""))) {
             refuse.accept("data-volatile", "has its data in memory, so a stop would lose it");
         }
-        container.mounts().stream()
-                .map(Container.Mount::target)
-                .filter(MountPoints::isUnsupported)
-                .forEach(
-                        path ->
-                                refuse.accept(
-                                        "unsupported",
-                                        "mounts " + path + ", which the next images cannot share"));
+        for (String path : container.mountPoints()) {
+            if (MountPoints.isUnsupported(path)) {
+                refuse.accept(
+                        "unsupported", "mounts " + path + ", which the next images cannot share");
+            }
+        }
         for (JsonNode network : container.networks()) {
             if (network.path("IPAddress").asString("").equals(node.host())
                     && network.at("/IPAMConfig/IPv4Address").asString("").isEmpty()) {
@@ -207,9 +206,7 @@ final class DockerCheck extends EngineCheck {
             requireFaithfulCopy(node.getKey(), node.getValue());
             if (node.getValue().usesHostNetwork() || !engine.isLocal()) {
                 requireFreePorts(
-                        engine,
-                        "the trial start",
-                        EnginePlatform.trialPort(file.addresses().stream()));
+                        engine, "the trial start", EnginePlatform.trialPort(file.addresses()));
             }
         }
         String first = file.addresses().get(0);
@@ -245,31 +242,24 @@ final class DockerCheck extends EngineCheck {
                         .withImage(container.imageId(), Map.of());
         // docker would quote the next line of such a value in its error
         if (copy.variables().values().stream().anyMatch(value -> value.contains("\n"))) {
-            add(
-                    address,
-                    "unsupported",
-                    "a variable of " + container + " has several lines",
-                    Finding.OTHER_WAYS);
+            unsupported(address, "a variable of " + container + " has several lines");
             return;
         }
         Output made = engine.attempt(copy.createCommand(), copy.createInput());
-        Container read =
-                engine.container(copy.name())
-                        .orElseThrow(
-                                () ->
-                                        new IOException(
-                                                "a copy of %s cannot be made: %s"
-                                                        .formatted(container, made.error())));
+        String failure = "a copy of %s cannot be made: %s".formatted(container, made.error());
+        Container read = engine.container(copy.name()).orElseThrow(() -> new IOException(failure));
         engine.ask(List.of("docker", "rm", read.id()));
         Set<String> lost = RunOptions.lostIn(read, container);
         if (!lost.isEmpty()) {
-            add(
+            unsupported(
                     address,
-                    "unsupported",
                     "the next container could not have these options of %s: %s"
-                            .formatted(container, String.join(", ", lost)),
-                    Finding.OTHER_WAYS);
+                            .formatted(container, String.join(", ", lost)));
         }
+    }
+
+    private void unsupported(String address, String evidence) {
+        add(address, "unsupported", evidence, Finding.OTHER_WAYS);
     }
 
     @Override
@@ -279,8 +269,7 @@ final class DockerCheck extends EngineCheck {
             Container container = node.getValue();
             DockerEngine engine = hosts.engine(address);
             String volume = "";
-            if (container.mounts().stream()
-                    .noneMatch(mount -> mount.target().equals(EnginePlatform.DATA))) {
+            if (!container.mountPoints().contains(EnginePlatform.DATA)) {
                 volume = "%s-data-%.8s".formatted(container.name(), container.id());
                 notes.add(
                         "%s: its container keeps no data, so the records move to the volume %s."
@@ -318,7 +307,7 @@ final class DockerCheck extends EngineCheck {
 
     private static byte[] editedFiles(DockerEngine engine, Container container)
             throws IOException, InterruptedException {
-        List<String> mounts = container.mounts().stream().map(Container.Mount::target).toList();
+        List<String> mounts = container.mountPoints();
         List<String> files =
                 EDITED.matcher(engine.ask(List.of("docker", "diff", container.id())))
                         .results()

@@ -3,7 +3,6 @@ package dev.catamaran.tool.upgrade.docker;
 import static dev.catamaran.tool.upgrade.container.ContainerShell.HOME;
 import static dev.catamaran.tool.upgrade.file.YamlText.quoted;
 
-import dev.catamaran.registry.settings.ProcessSettings;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.schema.DatabaseSettings;
 import dev.catamaran.tool.upgrade.container.Container;
@@ -68,33 +67,22 @@ public record DockerInit(
                         ? find(member.orElseThrow())
                         : engine.container(container).filter(Container::isRunning);
         if (found.isEmpty()) {
-            findings.add(
-                    notFound(
-                            container.isEmpty() ? member.orElseThrow().toString() : container,
-                            engine));
+            String wanted = container.isEmpty() ? member.orElseThrow().toString() : container;
+            findings.add(notFound(wanted, engine));
             return "";
         }
         Container named = found.get();
-        ProcessSettings process;
+        ContainerSettings settings;
+        Member any = member.orElse(new Member("localhost", Member.DEFAULT_PORT));
         try {
-            process =
-                    ContainerSettings.read(
-                                    engine.shell(named),
-                                    named.started(),
-                                    member.orElse(new Member("localhost", Member.DEFAULT_PORT)),
-                                    "any")
-                            .process();
+            settings = ContainerSettings.read(engine.shell(named), named.started(), any, "any");
         } catch (IOException e) {
             findings.add(ContainerSettings.unreadable(named.name(), e));
             return "";
         }
         Map<Member, Container> nodes = new LinkedHashMap<>();
-        if (DatabaseSettings.of(process).standalone()) {
-            int port =
-                    process.properties()
-                            .get("server.port")
-                            .map(Integer::parseInt)
-                            .orElse(Member.DEFAULT_PORT);
+        if (DatabaseSettings.of(settings.process()).standalone()) {
+            int port = settings.port();
             // the driver resolves this name itself, since the next container may get another
             // address
             nodes.put(
@@ -159,10 +147,8 @@ public record DockerInit(
         }
         List<Container> onHost =
                 running.stream()
-                        .filter(
-                                one ->
-                                        one.usesHostNetwork()
-                                                && HOME.equals(one.variables().get("BASE_DIR")))
+                        .filter(Container::usesHostNetwork)
+                        .filter(one -> HOME.equals(one.variables().get("BASE_DIR")))
                         .toList();
         String port = Integer.toString(server.port());
         return Stream.concat(
@@ -209,12 +195,10 @@ public record DockerInit(
                 (server, one) -> {
                     String ssh = engineOf(server).destination();
                     locations.put(server.toString(), new DockerRun.Location(one.name(), ssh));
+                    String where =
+                            quoted(one.name()) + (ssh.isEmpty() ? "" : ", ssh: " + quoted(ssh));
                     list.append(
-                            "  - {address: %s, container: %s%s}\n"
-                                    .formatted(
-                                            quoted(server),
-                                            quoted(one.name()),
-                                            ssh.isEmpty() ? "" : ", ssh: " + quoted(ssh)));
+                            "  - {address: %s, container: %s}\n".formatted(quoted(server), where));
                 });
         DockerHosts hosts =
                 new DockerHosts(
@@ -228,11 +212,8 @@ public record DockerInit(
                         : "nacos-companion:" + first.getKey().port();
         String config =
                 sshConfig
-                        .map(
-                                file ->
-                                        "  ssh-config: "
-                                                + quoted(file.toAbsolutePath().normalize())
-                                                + "\n")
+                        .map(file -> quoted(file.toAbsolutePath().normalize()))
+                        .map("  ssh-config: %s\n"::formatted)
                         .orElse("");
         return Resources.text("docker/upgrade.yaml")
                         .formatted(quoted(image), quoted(nacos2Image), config, list)

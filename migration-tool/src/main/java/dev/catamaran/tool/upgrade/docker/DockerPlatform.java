@@ -211,15 +211,9 @@ public final class DockerPlatform extends EnginePlatform {
         variables.put(ProcessSettings.VARIABLE, SAVED_SETTINGS);
         ContainerDefinition member = original(address).successor(docker.image(), variables);
         create(request, member);
-        execute(
-                request,
-                List.of(
-                        "sh",
-                        "-c",
-                        Resources.text("docker/copy-in.sh"),
-                        "copy-in",
-                        member.name() + ":" + SAVED_SETTINGS),
-                settingsInput(address));
+        String script = Resources.text("docker/copy-in.sh");
+        String to = member.name() + ":" + SAVED_SETTINGS;
+        execute(request, List.of("sh", "-c", script, "copy-in", to), settingsInput(address));
     }
 
     private Input settingsInput(String address) throws IOException {
@@ -254,7 +248,7 @@ public final class DockerPlatform extends EnginePlatform {
     }
 
     private ContainerDefinition trialOf(String address) throws IOException {
-        int port = trialPort(file.addresses().stream());
+        int port = trialPort(file.addresses());
         ContainerDefinition trial =
                 helper(address, docker.at(address).name() + TRIAL, settings(address).trial(), port);
         return engine(address).isLocal() ? trial : published(address, trial, port);
@@ -278,7 +272,7 @@ public final class DockerPlatform extends EnginePlatform {
                                 .flatMap(one -> one.addresses().stream().findFirst())
                                 .orElseThrow(() -> new IOException("it did not start"))
                         : DockerHosts.member(address).host();
-        return new Member(host, trialPort(file.addresses().stream()));
+        return new Member(host, trialPort(file.addresses()));
     }
 
     @Override

@@ -157,20 +157,17 @@ final class RunOptions {
                         .valueStream()
                         .sorted(Comparator.comparing(one -> text(one, "Destination")))
                         .toList()) {
+            String target = text(mount, "Destination");
             boolean bind = text(mount, "Type").equals("bind");
             String mode = bind ? text(mount, "Mode") : "";
             if (mode.isEmpty() && !mount.path("RW").asBoolean(true)) {
                 mode = "ro";
             }
             if (text(mount, "Type").equals("tmpfs")) {
-                add("mount", "type=tmpfs,target=" + text(mount, "Destination"));
+                add("mount", "type=tmpfs,target=" + target);
             } else {
-                add(
-                        "volume",
-                        text(mount, bind ? "Source" : "Name")
-                                + ":"
-                                + text(mount, "Destination")
-                                + (mode.isEmpty() ? "" : ":" + mode));
+                String source = text(mount, bind ? "Source" : "Name");
+                add("volume", source + ":" + target + (mode.isEmpty() ? "" : ":" + mode));
             }
         }
         container
@@ -237,19 +234,15 @@ final class RunOptions {
     }
 
     private static Stream<String> facts(Container container) {
-        return Stream.of(
-                        Stream.of("/HostConfig", "/Config/Entrypoint", "/Config/Cmd")
-                                .flatMap(path -> leaves(path, container.json().at(path))),
-                        container.variables().entrySet().stream()
-                                .map(variable -> "/Env/" + variable),
-                        container.mounts().stream()
-                                .map(
-                                        mount ->
-                                                "/Mounts"
-                                                        + mount.target()
-                                                        + "="
-                                                        + Path.of(mount.source())))
-                .flatMap(facts -> facts);
+        List<String> facts = new ArrayList<>();
+        for (String path : List.of("/HostConfig", "/Config/Entrypoint", "/Config/Cmd")) {
+            leaves(path, container.json().at(path)).forEach(facts::add);
+        }
+        container.variables().forEach((name, value) -> facts.add("/Env/" + name + "=" + value));
+        for (Container.Mount mount : container.mounts()) {
+            facts.add("/Mounts" + mount.target() + "=" + Path.of(mount.source()));
+        }
+        return facts.stream();
     }
 
     private static Stream<String> leaves(String path, JsonNode node) {

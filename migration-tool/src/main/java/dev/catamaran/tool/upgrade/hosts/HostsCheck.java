@@ -48,10 +48,10 @@ record HostsCheck(
         List<Finding> findings = new ArrayList<>();
         boolean staged = nodes.get(0).file().way() == Way.STAGED;
         Map<String, Path> hops = new LinkedHashMap<>();
-        via.forEach(
-                hop ->
-                        Nacos2Archive.release(hop, false, findings)
-                                .ifPresent(release -> hops.put(release, hop)));
+        for (Path hop : via) {
+            Nacos2Archive.release(hop, false, findings)
+                    .ifPresent(release -> hops.put(release, hop));
+        }
         Optional<String> target = Nacos2Archive.release(archive, staged, findings);
         target.ifPresent(hops::remove);
         List<String> releases =
@@ -67,12 +67,10 @@ record HostsCheck(
                         nodes, nodes.size(), node -> check(node, cluster, releases, hops, salt))) {
             findings.addAll(result.findings());
             databases = databases.and(result.database());
-            result.settings()
-                    .ifPresent(
-                            read -> {
-                                settings.put(result.node().host().address(), read);
-                                reached.put(result.node(), result.facts());
-                            });
+            if (result.settings().isPresent()) {
+                settings.put(result.node().host().address(), result.settings().get());
+                reached.put(result.node(), result.facts());
+            }
         }
         int connections =
                 reached.values().stream().mapToInt(facts -> facts.number("connections")).sum();
@@ -135,11 +133,10 @@ record HostsCheck(
         CheckResult database = CheckResult.NOTHING;
         Optional<NodeSettings> settings = Optional.empty();
         try {
+            Stream<String> homes = releases.stream().map("nacos-"::concat);
             Output output =
                     node.ask(
-                            Stream.concat(
-                                            Stream.of("facts", "nacos2"),
-                                            releases.stream().map("nacos-"::concat))
+                            Stream.concat(Stream.of("facts", "nacos2"), homes)
                                     .toArray(String[]::new));
             facts = Facts.parse(output.out());
             NodeState state = cluster.node(address);
@@ -158,16 +155,9 @@ record HostsCheck(
                 for (Map.Entry<String, Path> hop : hops.entrySet()) {
                     node.installHop(facts, hop.getKey(), hop.getValue(), log);
                 }
-                settings =
-                        Optional.of(
-                                answer(
-                                        node.ask(
-                                                "settings-via",
-                                                String.join(" ", hops.keySet()),
-                                                "--salt",
-                                                salt,
-                                                "--json"),
-                                        NodeSettings.class));
+                String passed = String.join(" ", hops.keySet());
+                Output report = node.ask("settings-via", passed, "--salt", salt, "--json");
+                settings = Optional.of(answer(report, NodeSettings.class));
                 findings.addAll(HostFindings.ofOtherStarters(node.host(), facts, accepted));
                 findings.addAll(HostFindings.ofSuccessor(node.host(), facts, accepted));
                 findings.addAll(

@@ -82,12 +82,8 @@ public record HostsInit(
                                             SavedText.visible(facts.text("in-place-obstacle")),
                                             Hosts.SEPARATE);
                 }
-                nodes.append(
-                        node(
-                                address,
-                                destination,
-                                facts,
-                                way == Way.STAGED ? "2" : target.orElse("")));
+                String release = way == Way.STAGED ? "2" : target.orElse("");
+                nodes.append(node(address, destination, facts, release));
             }
         }
         if (!findings.isEmpty()) {
@@ -101,13 +97,11 @@ public record HostsInit(
                 + DelayWrites.setting(
                         way,
                         List.copyOf(accessLogs.keySet()),
-                        node ->
-                                requireNonNull(accessLogs.get(node))
-                                        .run(
-                                                CommandProcess.WITHOUT_JOB,
-                                                CommandProcess.Input.NONE,
-                                                LIMIT)
-                                        .out());
+                        node -> run(requireNonNull(accessLogs.get(node))).out());
+    }
+
+    private static Output run(HostAction action) throws IOException, InterruptedException {
+        return action.run(CommandProcess.WITHOUT_JOB, CommandProcess.Input.NONE, LIMIT);
     }
 
     private static String absolute(Path file) {
@@ -118,8 +112,8 @@ public record HostsInit(
         Map<String, String> variables =
                 Map.of("port", Integer.toString(member.port()), "user", login);
         try {
-            return HostAction.of(new Ssh(sshConfig), destination, variables, List.of("discover"))
-                    .run(CommandProcess.WITHOUT_JOB, CommandProcess.Input.NONE, LIMIT);
+            return run(
+                    HostAction.of(new Ssh(sshConfig), destination, variables, List.of("discover")));
         } catch (IOException e) {
             // ssh is missing or hangs, which is one finding among the others
             return new Output(Ssh.NOT_CONNECTED, "", String.valueOf(e.getMessage()));
