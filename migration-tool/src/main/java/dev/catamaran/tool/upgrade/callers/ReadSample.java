@@ -29,29 +29,23 @@ public record ReadSample(List<Read> reads) {
                                         call -> new ReadRequest(call.path(), call.parameters())));
         Map<List<Object>, Integer> taken = new HashMap<>();
         Map<Integer, List<Read>> rounds = new TreeMap<>();
-        callers.entrySet().stream()
-                .filter(entry -> entry.getKey().canBeReplayed())
-                .sorted(Comparator.comparing(entry -> entry.getKey().toString()))
-                .forEachOrdered(
-                        entry -> {
-                            LoggedCall call = entry.getValue().get(0);
-                            int round =
-                                    taken.merge(
-                                            List.of(
-                                                    call.path(),
-                                                    call.namespace(),
-                                                    call.parameters().keySet(),
-                                                    call.status()),
-                                            1,
-                                            Integer::sum);
-                            rounds.computeIfAbsent(round, any -> new ArrayList<>())
-                                    .add(
-                                            new Read(
-                                                    entry.getKey(),
-                                                    "called by "
-                                                            + LoggedCall.describeCallers(
-                                                                    entry.getValue())));
-                        });
+        List<ReadRequest> requests =
+                callers.keySet().stream()
+                        .filter(ReadRequest::canBeReplayed)
+                        .sorted(Comparator.comparing(ReadRequest::toString))
+                        .toList();
+        for (ReadRequest request : requests) {
+            List<LoggedCall> same = callers.getOrDefault(request, List.of());
+            LoggedCall call = same.get(0);
+            List<Object> form =
+                    List.of(
+                            call.path(),
+                            call.namespace(),
+                            call.parameters().keySet(),
+                            call.status());
+            rounds.computeIfAbsent(taken.merge(form, 1, Integer::sum), any -> new ArrayList<>())
+                    .add(new Read(request, "called by " + LoggedCall.describeCallers(same)));
+        }
         return new ReadSample(rounds.values().stream().flatMap(List::stream).limit(LIMIT).toList());
     }
 }

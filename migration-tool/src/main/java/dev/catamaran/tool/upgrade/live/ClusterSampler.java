@@ -3,6 +3,7 @@ package dev.catamaran.tool.upgrade.live;
 import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.tool.live.RefusedException;
+import dev.catamaran.tool.live.nacos.LiveServer;
 import dev.catamaran.tool.live.reading.LiveRegistry;
 import dev.catamaran.tool.upgrade.Canary;
 import dev.catamaran.tool.upgrade.plan.Edits;
@@ -76,12 +77,8 @@ final class ClusterSampler implements AutoCloseable {
         for (String address : sampled ? List.<String>of() : nodes) {
             try {
                 // a resumed step has read no inventory yet
-                sampleFrom(
-                        LiveRegistry.connect(
-                                        readers.computeIfAbsent(address, connect).server(),
-                                        Set.of(),
-                                        1)
-                                .serviceKeys());
+                LiveServer server = readers.computeIfAbsent(address, connect).server();
+                sampleFrom(LiveRegistry.connect(server, Set.of(), 1).serviceKeys());
                 break;
             } catch (IOException down) {
                 // the next node lists the same services
@@ -99,22 +96,7 @@ final class ClusterSampler implements AutoCloseable {
         List<Future<Map<String, String>>> members = new ArrayList<>();
         for (String address : nodes) {
             NodeReader node = readers.computeIfAbsent(address, connect);
-            lists.add(
-                    threads.submit(
-                            () -> {
-                                // the server may have been replaced by one with another API
-                                node.identify();
-                                List<InstanceRecord> listed =
-                                        InventoryReader.instances(
-                                                node.server(), node.kind(), services);
-                                unedited.put(
-                                        address,
-                                        listed.stream()
-                                                .filter(one -> !Edits.isEdited(one))
-                                                .map(one -> one.key().toString())
-                                                .collect(Collectors.toSet()));
-                                return InventoryReader.ephemeral(listed);
-                            }));
+            lists.add(threads.submit(() -> list(node, services, unedited)));
             members.add(threads.submit(node::members));
         }
         for (Canary canary : canaries) {
@@ -148,6 +130,23 @@ final class ClusterSampler implements AutoCloseable {
         return new Reading(readings, Map.copyOf(unedited));
     }
 
+    /** Returns a node's healthy ephemeral instances, and notes those without an edit. */
+    private static Set<String> list(
+            NodeReader node, List<ServiceKey> services, Map<String, Set<String>> unedited)
+            throws IOException {
+        // the server may have been replaced by one with another API
+        node.identify();
+        List<InstanceRecord> listed =
+                InventoryReader.instances(node.server(), node.kind(), services);
+        unedited.put(
+                node.address(),
+                listed.stream()
+                        .filter(one -> !Edits.isEdited(one))
+                        .map(one -> one.key().toString())
+                        .collect(Collectors.toSet()));
+        return InventoryReader.ephemeral(listed);
+    }
+
     private static NodeReading reading(
             String address,
             Future<Set<String>> list,
@@ -157,13 +156,11 @@ final class ClusterSampler implements AutoCloseable {
             throws InterruptedException {
         Set<String> down = new HashSet<>();
         try {
-            await(members, deadline)
-                    .forEach(
-                            (other, state) -> {
-                                if (state.equals("DOWN") && !other.equals(address)) {
-                                    down.add(other);
-                                }
-                            });
+            for (Map.Entry<String, String> other : await(members, deadline).entrySet()) {
+                if (other.getValue().equals("DOWN") && !other.getKey().equals(address)) {
+                    down.add(other.getKey());
+                }
+            }
         } catch (IOException unknown) {
             // the list query tells whether the node serves
         }

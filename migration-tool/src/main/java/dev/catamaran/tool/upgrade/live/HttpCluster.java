@@ -289,19 +289,13 @@ public final class HttpCluster implements ClusterClient, AutoCloseable {
 
     @Override
     public void routeConfigWrites(String member, boolean toCompanion) throws IOException {
-        at(
-                member,
-                node ->
-                        node.admin()
-                                .post(
-                                        "/upstream",
-                                        Map.of("writes", toCompanion ? "companion" : "auto")));
+        Map<String, String> route = Map.of("writes", toCompanion ? "companion" : "auto");
+        at(member, node -> node.admin().post("/upstream", route));
     }
 
     @Override
     public void requestSnapshot(String nacos) throws IOException {
-        Member leader = Member.parse(nacos).orElseThrow();
-        String raft = leader.host() + ":" + (leader.port() - 1_000);
+        String raft = Member.parse(nacos).orElseThrow().raft();
         run(nacos, node -> node.cluster().requestSnapshot(ClusterApi.GROUP_OF_1X, raft));
     }
 

@@ -113,10 +113,8 @@ record HttpRestartClient(
 
     @Override
     public void transferLeader(String address, String group, String successor) throws IOException {
-        Member member = Member.parse(successor).orElseThrow();
-        nodes.apply(address)
-                .cluster()
-                .transferLeader(group, member.host() + ":" + (member.port() - Member.RAFT_OFFSET));
+        String raft = Member.parse(successor).orElseThrow().raft();
+        nodes.apply(address).cluster().transferLeader(group, raft);
     }
 
     @Override

@@ -25,6 +25,7 @@ import dev.catamaran.tool.upgrade.plan.RecordChanges;
 import dev.catamaran.tool.upgrade.plan.Stores;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -73,20 +74,13 @@ record HttpSwapClient(Function<String, NodeReader> nodes) implements SwapClient 
         services.removeIf(key -> key.group().equals(Canary.GROUP));
         StoreApi store = new StoreApi(server(address)::once);
         RegistryTable table = RegistryTable.EMPTY;
-        for (ServiceRecord service :
-                Parallel.map(List.copyOf(services), PARALLEL, store::settings)) {
+        for (ServiceRecord service : Parallel.map(services, PARALLEL, store::settings)) {
             table = table.with(ServiceEntry.of(service));
         }
+        Function<ServiceKey, Collection<InstanceRecord>> expected =
+                key -> known.entry(key).map(entry -> entry.instances().values()).orElse(List.of());
         for (List<InstanceRecord> instances :
-                Parallel.map(
-                        List.copyOf(services),
-                        PARALLEL,
-                        key ->
-                                store.list(
-                                        key,
-                                        known.entry(key)
-                                                .map(entry -> entry.instances().values())
-                                                .orElse(List.of())))) {
+                Parallel.map(services, PARALLEL, key -> store.list(key, expected.apply(key)))) {
             for (InstanceRecord instance : instances) {
                 table = table.with(instance);
             }

@@ -24,12 +24,9 @@ record HttpUsageClient(Function<String, NodeReader> nodes) implements UsageClien
         }
         // the server tells listeners apart only by address, so a gRPC client stands for its host
         Map<String, Client> byAddress = new TreeMap<>();
-        clients.forEach(
-                client ->
-                        byAddress.merge(
-                                client.address(),
-                                client,
-                                (first, other) -> first.grpc() ? first : other));
+        for (Client one : clients) {
+            byAddress.merge(one.address(), one, (first, other) -> first.grpc() ? first : other);
+        }
         Catalog catalog = new Catalog(node.server()::once);
         return Parallel.map(
                         List.copyOf(byAddress.values()),

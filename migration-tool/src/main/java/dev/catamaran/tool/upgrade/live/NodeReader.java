@@ -132,21 +132,18 @@ record NodeReader(
 
     /** A standalone server may know itself by another address, and may note no raft leader. */
     private NodeState standalone(Software software, String version) throws IOException {
-        String status = api().namingStatus();
-        List<String> problems =
-                status.equals("UP") ? List.of() : List.of("its naming status is " + status);
+        Map<String, String> itself = Map.of(address, "UP");
         return new NodeState(
-                address,
-                software,
-                version,
-                problems,
-                Map.of(address, "UP"),
-                Map.of(),
-                Optional.empty());
+                address, software, version, namingProblems(), itself, Map.of(), Optional.empty());
+    }
+
+    private List<String> namingProblems() throws IOException {
+        String status = api().namingStatus();
+        return status.equals("UP") ? List.of() : List.of("its naming status is " + status);
     }
 
     private NodeState nacos(Software software, String version) throws IOException {
-        String status = api().namingStatus();
+        List<String> problems = new ArrayList<>(namingProblems());
         Node self =
                 cluster().self().orElseThrow(() -> new IOException("it tells nothing of itself"));
         Map<String, String> leaders = new TreeMap<>();
@@ -162,10 +159,7 @@ record NodeReader(
                 leaders.put(NodeState.LEGACY_GROUP, address);
             }
         }
-        List<String> problems = new ArrayList<>();
-        if (!status.equals("UP")) {
-            problems.add("its naming status is " + status);
-        }
+
         if (software != Software.NACOS_1 && leaders.isEmpty()) {
             problems.add("it shows no raft group yet");
         }

@@ -54,20 +54,13 @@ public final class SchemaAnswer {
                                         found.path("todo").asString("")));
             }
         }
-        return new CheckResult(
-                findings,
-                warnings,
-                List.of(),
-                List.of(),
-                false,
-                json.has("digests")
-                        ? Map.of(
-                                address,
-                                json.path("digests")
-                                        .valueStream()
-                                        .map(JsonNode::asString)
-                                        .collect(Collectors.toSet()))
-                        : Map.of());
+        Set<String> digests =
+                json.path("digests")
+                        .valueStream()
+                        .map(JsonNode::asString)
+                        .collect(Collectors.toSet());
+        Map<String, Set<String>> stores = json.has("digests") ? Map.of(address, digests) : Map.of();
+        return new CheckResult(findings, warnings, List.of(), List.of(), false, stores);
     }
 
     /** The digests in an answer; none if it has none. */

@@ -1,5 +1,7 @@
 package dev.catamaran.tool.upgrade.node;
 
+import static java.util.stream.Collectors.joining;
+
 import dev.catamaran.tool.live.nacos.ConfigClient;
 import dev.catamaran.tool.live.nacos.LiveServer;
 import dev.catamaran.tool.live.nacos.ServedConfig;
@@ -80,18 +82,13 @@ public final class Replay {
     Replay(LiveServer running, ReadSample sample, List<ConfigKey> configs, Ticker ticker)
             throws IOException {
         this.ticker = ticker;
+        String encrypted = "an encrypted config, which needs its encryption plugin";
+        Predicate<ConfigKey> isPlain =
+                key -> key.namespace().isEmpty() && !ContentKey.isEncrypted(key);
         this.stored =
                 Stream.concat(
-                                some(
-                                        configs,
-                                        ContentKey::isEncrypted,
-                                        "an encrypted config, which needs its encryption plugin"),
-                                some(
-                                        configs,
-                                        key ->
-                                                key.namespace().isEmpty()
-                                                        && !ContentKey.isEncrypted(key),
-                                        "a config of the default namespace"))
+                                some(configs, ContentKey::isEncrypted, encrypted),
+                                some(configs, isPlain, "a config of the default namespace"))
                         .toList();
         List<Read> reads =
                 Stream.concat(stored.stream(), sample.reads().stream())
@@ -148,12 +145,9 @@ public final class Replay {
                     } else if (Content.isInMergedNamespace(lacking.get())
                             && !answer.md5().isEmpty()
                             && !stored.contains(read)) {
+                        ReadRequest probing = read.request().forConfig(Canary.GROUP, probeId);
                         comparisons.add(
-                                new Comparison(
-                                        read,
-                                        answer,
-                                        read.request().forConfig(Canary.GROUP, probeId),
-                                        Release.md5Of(probeId)));
+                                new Comparison(read, answer, probing, Release.md5Of(probeId)));
                     }
                 });
         ServedConfig probe = new ServedConfig(Canary.GROUP, probeId, kind);
@@ -187,17 +181,12 @@ public final class Replay {
             differing = differences(List.copyOf(differing.keySet()), running, trial);
         }
         if (!differing.isEmpty()) {
+            String named =
+                    differing.values().stream().limit(DIFFERENCES_NAMED).collect(joining("\n  "));
             throw new AnswersDifferException(
                     "it answers differently:\n  %s\n%d of %d reads differ. Give the target the plugin or setting that it lacks, or choose another release, and run again with --take-over. If these callers have been changed or do not matter, add --accept %s"
                             .formatted(
-                                    String.join(
-                                            "\n  ",
-                                            differing.values().stream()
-                                                    .limit(DIFFERENCES_NAMED)
-                                                    .toList()),
-                                    differing.size(),
-                                    comparisons.size(),
-                                    ANSWERS_DIFFER));
+                                    named, differing.size(), comparisons.size(), ANSWERS_DIFFER));
         }
     }
 

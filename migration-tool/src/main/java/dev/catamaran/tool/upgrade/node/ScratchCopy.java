@@ -206,14 +206,9 @@ final class ScratchCopy implements AutoCloseable {
     }
 
     ServerAddress address() {
-        return new ServerAddress(
-                "http://" + host() + ":" + port(),
-                settings.getProperty(
-                                isNacos3()
-                                        ? Nacos3Settings.CONTEXT_PATH
-                                        : "server.servlet.contextPath",
-                                "")
-                        .replaceFirst("/$", ""));
+        String key = isNacos3() ? Nacos3Settings.CONTEXT_PATH : "server.servlet.contextPath";
+        String context = settings.getProperty(key, "").replaceFirst("/$", "");
+        return new ServerAddress("http://" + host() + ":" + port(), context);
     }
 
     boolean hasLogins() {

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 
 /** A Nacos server that its own {@code startup.sh} started, and that cannot outlive this process. */
-final class ScriptedServer implements AutoCloseable {
+record ScriptedServer(Process supervisor) implements AutoCloseable {
 
     /**
      * Runs {@code startup.sh}, which leaves the server in the background, as a process group, and
@@ -55,14 +55,9 @@ final class ScriptedServer implements AutoCloseable {
     private static final List<String> INHERITED =
             List.of("PATH", "HOME", "LANG", "LC_ALL", "LC_CTYPE", "TZ");
 
-    private final Process supervisor;
-
-    private ScriptedServer(Process supervisor) {
-        this.supervisor = supervisor;
-    }
-
     static ScriptedServer start(ScratchCopy copy, Path javaHome, Map<String, String> environment)
             throws IOException {
+        String portKey = copy.isNacos3() ? Nacos3Settings.PORT : "server.port";
         ProcessBuilder builder =
                 new ProcessBuilder(
                                 "bash",
@@ -71,12 +66,7 @@ final class ScriptedServer implements AutoCloseable {
                                 "nacos2-trial",
                                 "-Dnacos.server.ip=" + copy.host(),
                                 "-Dserver.address=" + copy.host(),
-                                "-D%s=%s"
-                                        .formatted(
-                                                copy.isNacos3()
-                                                        ? Nacos3Settings.PORT
-                                                        : "server.port",
-                                                copy.port()),
+                                "-D" + portKey + "=" + copy.port(),
                                 "-Dnacos.core.member.lookup.type=file",
                                 "-Dnacos.logs.path=" + copy.logs())
                         .directory(copy.folder().toFile())

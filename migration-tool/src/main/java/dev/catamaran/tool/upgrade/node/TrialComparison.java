@@ -41,11 +41,8 @@ public record TrialComparison(
         }
         List<ConfigKey> configs = content.map(TrialContentCheck::configs).orElse(List.of());
         try (LiveServer server = new LiveServer(running, login)) {
-            return new TrialComparison(
-                    running,
-                    login,
-                    content,
-                    Optional.of(new Replay(server, sample.get(), configs, Ticker.SYSTEM)));
+            Replay replay = new Replay(server, sample.get(), configs, Ticker.SYSTEM);
+            return new TrialComparison(running, login, content, Optional.of(replay));
         } catch (IOException e) {
             throw new IOException(
                     "the running server did not answer the reads to replay: %s. Run again, or add --accept %s"

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Compares the content of a trial server with that of the running one. The running server is read
@@ -116,13 +117,9 @@ public final class TrialContentCheck {
         Content shown = trial.read();
         Set<ContentKey> differing = before.get().differingIn(shown, false);
         // Nacos 3.x lists a column md5 that can be stale. Replay compares encrypted configs.
-        differing.removeIf(
-                key ->
-                        shown.md5(key, nacos3).isPresent()
-                                && (nacos3
-                                        || key.config()
-                                                .filter(ContentKey::isEncrypted)
-                                                .isPresent()));
+        Predicate<ContentKey> mayBeStale =
+                key -> nacos3 || key.config().filter(ContentKey::isEncrypted).isPresent();
+        differing.removeIf(key -> shown.md5(key, nacos3).isPresent() && mayBeStale.test(key));
         if (!differing.isEmpty()) {
             // a deletion between two pages hides another config, so a difference must show twice
             differing.retainAll(before.get().differingIn(trial.read(), false));

@@ -43,17 +43,6 @@ public record TrialStart(
     private static final Duration SERVE_LIMIT = Duration.ofSeconds(25);
     private static final Duration POLL = Duration.ofMillis(250);
 
-    /** A trial without a replay. */
-    TrialStart(
-            Path home,
-            Path nacos,
-            Member node,
-            Path javaHome,
-            Path workDir,
-            boolean comparesContent) {
-        this(home, nacos, node, javaHome, workDir, comparesContent, Optional.empty());
-    }
-
     /** Supplies an admin's login; asked only if logins are on. */
     @FunctionalInterface
     public interface Admin {

@@ -42,43 +42,39 @@ public record Agreement(Optional<SortedMap<String, Agreement.Suspect>> suspects)
         Map<InstanceKey, Edits.Routing> routing = new HashMap<>();
         reference.registered().forEach(one -> routing.put(one.key(), Edits.Routing.of(one)));
         for (Map.Entry<String, Inventory> node : reading.tailMap(first + "\0").entrySet()) {
+            String address = node.getKey();
             Inventory other = node.getValue();
             boolean hidden = reference.hidesEmptyClusters() || other.hidesEmptyClusters();
             for (Difference difference :
                     differences(reference.records(), other.records(), hidden)) {
                 differing.put(
-                        node.getKey() + " " + difference.service() + " " + difference.record(),
-                        new Suspect(
-                                difference.service(), describe(difference, first, node.getKey())));
+                        address + " " + difference.service() + " " + difference.record(),
+                        new Suspect(difference.service(), describe(difference, first, address)));
             }
             for (InstanceRecord instance : other.registered()) {
                 Edits.Routing expected = routing.get(instance.key());
-                if (expected != null && !expected.equals(Edits.Routing.of(instance))) {
+                Edits.Routing found = Edits.Routing.of(instance);
+                if (expected != null && !expected.equals(found)) {
+                    String how =
+                            "%s is %s at %s, but %s at %s"
+                                    .formatted(instance.key(), expected, first, found, address);
                     differing.put(
-                            node.getKey() + " edit " + instance.key(),
-                            new Suspect(
-                                    instance.service(),
-                                    "%s is %s at %s, but %s at %s"
-                                            .formatted(
-                                                    instance.key(),
-                                                    expected,
-                                                    first,
-                                                    Edits.Routing.of(instance),
-                                                    node.getKey())));
+                            address + " edit " + instance.key(),
+                            new Suspect(instance.service(), how));
                 }
             }
             for (String instance : live) {
                 boolean there = other.ephemeral().contains(instance);
                 if (there != reference.ephemeral().contains(instance)) {
+                    String how =
+                            "%s lists the ephemeral instance %s as healthy, and %s does not"
+                                    .formatted(
+                                            there ? address : first,
+                                            instance,
+                                            there ? first : address);
                     differing.put(
-                            node.getKey() + " " + instance,
-                            new Suspect(
-                                    Inventory.serviceOf(instance),
-                                    "%s lists the ephemeral instance %s as healthy, and %s does not"
-                                            .formatted(
-                                                    there ? node.getKey() : first,
-                                                    instance,
-                                                    there ? first : node.getKey())));
+                            address + " " + instance,
+                            new Suspect(Inventory.serviceOf(instance), how));
                 }
             }
         }

@@ -53,14 +53,12 @@ public final class CheckText {
         for (String heading : List.of(CALLERS, SECURITY, OTHER)) {
             if (groups.containsKey(heading)) {
                 lines.add(heading);
-                groups.get(heading)
-                        .forEach(
-                                note ->
-                                        lines.add(
-                                                "  - "
-                                                        + note.replace(CheckResult.CALLERS, "")
-                                                                .replace(
-                                                                        SecurityNotes.PREFIX, "")));
+                for (String note : groups.get(heading)) {
+                    lines.add(
+                            "  - "
+                                    + note.replace(CheckResult.CALLERS, "")
+                                            .replace(SecurityNotes.PREFIX, ""));
+                }
             }
         }
         return lines;

@@ -1,6 +1,7 @@
 package dev.catamaran.tool.upgrade.plan;
 
 import dev.catamaran.registry.settings.SavedText;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -42,15 +43,14 @@ public record Client(String address, String sdk, String version, boolean grpc) {
                             key -> new TreeSet<>())
                     .add(client.address);
         }
-        return addresses.entrySet().stream()
-                .map(
-                        one ->
-                                "%s at %d addresses: %s"
-                                        .formatted(
-                                                one.getKey(),
-                                                one.getValue().size(),
-                                                Baseline.some(one.getValue()))
-                                        .replace(" 1 addresses", " 1 address"))
-                .toList();
+        List<String> lines = new ArrayList<>();
+        addresses.forEach(
+                (name, all) -> {
+                    String line =
+                            "%s at %d addresses: %s"
+                                    .formatted(name, all.size(), Baseline.some(all));
+                    lines.add(line.replace(" 1 addresses", " 1 address"));
+                });
+        return lines;
     }
 }

@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.StringJoiner;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -133,19 +135,15 @@ public record Content(
 
     /** How many of each type can be compared with another reading, such as "2 configs, 1 user". */
     public String counts(Content other, Set<ContentKey.Type> types) {
-        return types.stream()
-                .sorted()
-                .map(
-                        type -> {
-                            long count =
-                                    items.keySet().stream()
-                                            .filter(key -> key.type() == type)
-                                            .count();
-                            return unavailable.contains(type) || other.unavailable.contains(type)
-                                    ? "no " + type.title() + "s (the server does not list them)"
-                                    : count + " " + type.title() + (count == 1 ? "" : "s");
-                        })
-                .collect(Collectors.joining(", "));
+        StringJoiner counts = new StringJoiner(", ");
+        for (ContentKey.Type type : new TreeSet<>(types)) {
+            long count = items.keySet().stream().filter(key -> key.type() == type).count();
+            counts.add(
+                    unavailable.contains(type) || other.unavailable.contains(type)
+                            ? "no " + type.title() + "s (the server does not list them)"
+                            : count + " " + type.title() + (count == 1 ? "" : "s"));
+        }
+        return counts.toString();
     }
 
     /**

@@ -2,12 +2,12 @@ package dev.catamaran.tool.upgrade.plan;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /**
  * How a node treats its clients: the outcome of each probe by the probe's name, such as {@code
@@ -50,16 +50,16 @@ public record Fingerprint(Map<String, String> probes) {
      * The switches that a node shows otherwise and that are not accepted, with their values here.
      */
     public Map<String, String> switchesChangedIn(Fingerprint now, Set<String> accepted) {
-        return probes.entrySet().stream()
-                .filter(
-                        probe ->
-                                probe.getKey().startsWith(SWITCH)
-                                        && !accepted.contains(probe.getKey())
-                                        && !probe.getValue().equals(now.probes.get(probe.getKey())))
-                .collect(
-                        Collectors.toMap(
-                                probe -> probe.getKey().substring(SWITCH.length()),
-                                Map.Entry::getValue));
+        Map<String, String> changed = new HashMap<>();
+        probes.forEach(
+                (probe, value) -> {
+                    if (probe.startsWith(SWITCH)
+                            && !accepted.contains(probe)
+                            && !value.equals(now.probes.get(probe))) {
+                        changed.put(probe.substring(SWITCH.length()), value);
+                    }
+                });
+        return changed;
     }
 
     public boolean checksAre(boolean on) {

@@ -47,18 +47,11 @@ public final class Planner {
                 continue;
             }
             versionObstacle(node.version(), file)
-                    .ifPresent(
-                            why ->
-                                    obstacles.add(
-                                            "%s runs Nacos %s, %s"
-                                                    .formatted(address, node.version(), why)));
+                    .map(why -> "%s runs Nacos %s, %s".formatted(address, node.version(), why))
+                    .ifPresent(obstacles::add);
             if (node.leaders().containsKey(EMBEDDED_STORAGE_GROUP)) {
-                obstacles.add(
-                        address
-                                + ": "
-                                + UpgradePolicy.EMBEDDED_STORAGE.reason()
-                                + "; "
-                                + UpgradePolicy.EMBEDDED_STORAGE.remedy());
+                Obstacle derby = UpgradePolicy.EMBEDDED_STORAGE;
+                obstacles.add(address + ": " + derby.reason() + "; " + derby.remedy());
             }
         }
         return obstacles;
@@ -119,11 +112,7 @@ public final class Planner {
         if (cluster.anyMemberIn(Phase.FENCED)) {
             return List.of("a switch is under way; try again in some seconds");
         }
-        List<String> silent =
-                cluster.nodes().stream()
-                        .filter(node -> !node.runs(NACOS_1) && node.member().isEmpty())
-                        .map(NodeState::address)
-                        .toList();
+        List<String> silent = cluster.where(node -> !node.runs(NACOS_1) && node.member().isEmpty());
         boolean mixed = !cluster.running(NACOS_1).isEmpty();
         // a silent node of a mixed cluster may be a Nacos server, whose home must not be touched
         boolean known =

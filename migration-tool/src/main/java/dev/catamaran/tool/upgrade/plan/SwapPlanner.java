@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** Decides the steps of the rolling and the single way, in which Nacos replaces Nacos. */
@@ -154,12 +155,8 @@ public final class SwapPlanner {
         for (MemberVersion hop : hops(oldest, releases)) {
             String to = hop.text();
             for (int left = cluster.where(node -> node.runsBefore(to)).size(); left > 0; left--) {
-                steps.add(
-                        new Step(
-                                left == 1 ? Kind.LAST_ROLL : Kind.ROLL,
-                                steps.size() + 1,
-                                from,
-                                to));
+                Kind kind = left == 1 ? Kind.LAST_ROLL : Kind.ROLL;
+                steps.add(new Step(kind, steps.size() + 1, from, to));
             }
             from = to;
         }
@@ -178,14 +175,9 @@ public final class SwapPlanner {
                 || cluster.where(node -> node.runsBefore(current.to())).isEmpty()) {
             return List.of();
         }
-        int moved =
-                cluster.where(
-                                node ->
-                                        node.runsAtLeast(current.to())
-                                                || (node.release().isEmpty()
-                                                        && replacing.equals(
-                                                                Optional.of(node.address()))))
-                        .size();
+        Predicate<NodeState> isBetween =
+                node -> node.release().isEmpty() && replacing.equals(Optional.of(node.address()));
+        int moved = cluster.where(isBetween.or(node -> node.runsAtLeast(current.to()))).size();
         return IntStream.rangeClosed(1, moved)
                 .mapToObj(number -> new Step(Kind.ROLL_BACK, number, current.from(), current.to()))
                 .toList();

@@ -45,18 +45,15 @@ record Balancers(List<String> words) {
     List<String> describe(String server) {
         List<String> notes = new ArrayList<>();
         for (String proxy : values("proxy")) {
-            notes.add(
-                    "%s runs on the machine of %s. %s"
-                            .formatted(
-                                    proxy.replaceFirst("=.*", ""),
-                                    server,
-                                    proxy.endsWith("=")
-                                            ? "The packet filter may take it for a server, because"
-                                                  + " it has no user of its own, or one of them is"
-                                                  + " in a container. "
-                                                    + UNPROTECTED
-                                            : "The packet filter recognizes its connections by"
-                                                    + " their user, and treats them as clients'."));
+            String effect =
+                    proxy.endsWith("=")
+                            ? "The packet filter may take it for a server, because it has no user"
+                                    + " of its own, or one of them is in a container. "
+                                    + UNPROTECTED
+                            : "The packet filter recognizes its connections by their user, and"
+                                    + " treats them as clients'.";
+            String program = proxy.replaceFirst("=.*", "");
+            notes.add("%s runs on the machine of %s. %s".formatted(program, server, effect));
         }
         if (hasFloatingAddress()) {
             notes.add(

@@ -76,11 +76,8 @@ public final class PacketFilter implements TrafficControl {
         }
         boolean opens = access == Access.EVERYONE;
         Set<String> peers = opens ? Set.of() : nodes.peers();
-        if (call(
-                        address,
-                        address,
-                        new Rules("", access.name().toLowerCase(Locale.ROOT), TIMEOUT, peers))
-                .equals(NO_FILTER)) {
+        Rules own = new Rules("", access.name().toLowerCase(Locale.ROOT), TIMEOUT, peers);
+        if (call(address, address, own).equals(NO_FILTER)) {
             return false;
         }
         if (!opens) {
@@ -89,14 +86,8 @@ public final class PacketFilter implements TrafficControl {
         // an isolated server refuses proxies by itself
         for (String node : access == Access.ISOLATED ? List.<String>of() : file.addresses()) {
             if (!balancersAt(node).proxyUsers().isEmpty()) {
-                call(
-                        node,
-                        address,
-                        new Rules(
-                                "_to" + (file.addresses().indexOf(address) + 1),
-                                opens ? OPEN : "proxy",
-                                TIMEOUT,
-                                Set.of()));
+                String suffix = "_to" + (file.addresses().indexOf(address) + 1);
+                call(node, address, new Rules(suffix, opens ? OPEN : "proxy", TIMEOUT, Set.of()));
             }
         }
         return true;

@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.jar.JarOutputStream;
@@ -222,7 +223,8 @@ class TrialStartTest {
                         NODE,
                         Path.of(System.getProperty("java.home")),
                         folder.resolve("work"),
-                        false);
+                        false,
+                        Optional.empty());
         return catchThrowableOfType(
                 TrialStart.Failure.class, () -> trial.run(environment, () -> Credentials.NONE));
     }
