@@ -19,6 +19,7 @@ load() {
 start_single() {
     # on a given engine, "down" finds the containers by their network
     ! is_given || options+=(--network catamaran-it)
+    [[ $OPTIONS != *small* ]] || options+=(-p 9848:9848)
     run docker tag "$old" localhost/nacos-server:latest
     run docker run -d --name nacos "${options[@]}" -p 8848:8848 -e MODE=standalone localhost/nacos-server
     is_given || run docker rmi "$old"

@@ -1,6 +1,9 @@
 package dev.catamaran.tool;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.util.stream.Collectors.counting;
@@ -13,15 +16,19 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import dev.catamaran.tool.explain.logs.TarReader;
 import dev.catamaran.tool.live.HttpClientFactory;
 import dev.catamaran.tool.live.nacos.ServerApi;
 import dev.catamaran.tool.live.nacos.ServerCall;
+import dev.catamaran.tool.migrate.Holdable;
+import dev.catamaran.tool.migrate.ParameterCheck;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The allowed dependencies between the tool's packages. */
 @AnalyzeClasses(
@@ -32,6 +39,80 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule NO_PACKAGE_CYCLES =
             slices().matching("dev.catamaran.tool.(**)").should().beFreeOfCycles();
+
+    /** Every class is in a layer, and uses only its own layer and those below. */
+    @ArchTest
+    static final ArchRule THE_TOOL_HAS_LAYERS =
+            layeredArchitecture()
+                    .consideringOnlyDependenciesInLayers()
+                    .ensureAllClassesAreContainedInArchitectureIgnoring("dev.catamaran.tool")
+                    .layer("command line")
+                    .definedBy(packages("command"))
+                    .layer("rehearsal")
+                    .definedBy(packages("rehearse", "members", "warmup"))
+                    .layer("driver")
+                    .definedBy(packages("upgrade"))
+                    .layer("other verbs")
+                    .definedBy(
+                            packages(
+                                    "explain", "plan", "rebuild", "bridge", "migrate", "config",
+                                    "inspect", "backup"))
+                    .layer("database and settings")
+                    .definedBy(packages("schema", "derby", "companion"))
+                    .layer("base")
+                    .definedBy(
+                            packages(
+                                    "live",
+                                    "home",
+                                    "jraftdisk",
+                                    "job",
+                                    "jdbc",
+                                    "model",
+                                    "records",
+                                    "release"))
+                    .whereLayer("command line")
+                    .mayNotBeAccessedByAnyLayer()
+                    .whereLayer("rehearsal")
+                    .mayOnlyBeAccessedByLayers("command line")
+                    .whereLayer("driver")
+                    .mayOnlyBeAccessedByLayers("command line", "rehearsal")
+                    .whereLayer("other verbs")
+                    .mayOnlyBeAccessedByLayers("command line")
+                    .whereLayer("base")
+                    .mayNotAccessAnyLayer()
+                    // all that the driver borrows from the other verbs
+                    .ignoreDependency(
+                            resideInAPackage("..tool.upgrade.."),
+                            belongToAnyOf(TarReader.class, Holdable.class, ParameterCheck.class));
+
+    /**
+     * Steps, restarts and gates are the same on every platform, and reach servers through ports.
+     */
+    @ArchTest
+    static final ArchRule THE_DRIVER_KNOWS_NO_PLATFORM =
+            noClasses()
+                    .that()
+                    .resideInAnyPackage(
+                            packages("upgrade.driver", "upgrade.restart", "upgrade.gate"))
+                    .should()
+                    .dependOnClassesThat()
+                    .resideInAnyPackage(
+                            packages(
+                                    "upgrade.hosts",
+                                    "upgrade.docker",
+                                    "upgrade.compose",
+                                    "upgrade.container",
+                                    "upgrade.kubernetes",
+                                    "upgrade.platform",
+                                    "upgrade.process",
+                                    "upgrade.traffic",
+                                    "upgrade.live"));
+
+    private static String[] packages(String... names) {
+        return Stream.of(names)
+                .map(name -> "dev.catamaran.tool." + name + "..")
+                .toArray(String[]::new);
+    }
 
     /** Counts top-level classes, which is what a reader of the folder sees. */
     @ArchTest

@@ -44,10 +44,10 @@ final class AgreementCheck implements Observer.Check {
     @Override
     public List<String> problems() throws IOException {
         Set<ServiceKey> differing = agreement.services();
-        if (differing.isEmpty() || observer.ticker().nowMs() > validUntilMs) {
+        if (differing.isEmpty() || observer.nowMs() > validUntilMs) {
             reading.clear();
             reading = observer.cluster().inventories(nodes);
-            validUntilMs = observer.ticker().nowMs() + FULL_READING_VALID_MS;
+            validUntilMs = observer.nowMs() + FULL_READING_VALID_MS;
         } else {
             observer.cluster()
                     .inventories(nodes, differing)

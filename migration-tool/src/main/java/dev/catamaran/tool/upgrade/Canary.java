@@ -20,6 +20,9 @@ public record Canary(Kind kind, int number, boolean ofWatcher) {
     /** Names the job that is upgrading the cluster. */
     public static final Canary LOCK = new Canary(Kind.PERSISTENT, 0, false);
 
+    /** The gate's persistent canary of the first node. */
+    public static final Canary FIRST = new Canary(Kind.PERSISTENT, 1, false);
+
     /** What is written. */
     public enum Kind {
         PERSISTENT,
@@ -38,11 +41,11 @@ public record Canary(Kind kind, int number, boolean ofWatcher) {
         return equals(LOCK) ? "lock" : kind.name().toLowerCase(Locale.ROOT) + role + number;
     }
 
-    static List<Canary> ofGate(UpgradeFile file) {
+    public static List<Canary> ofGate(UpgradeFile file) {
         return throughEveryNode(file, false);
     }
 
-    static List<Canary> ofWatcher(UpgradeFile file) {
+    public static List<Canary> ofWatcher(UpgradeFile file) {
         return throughEveryNode(file, true);
     }
 

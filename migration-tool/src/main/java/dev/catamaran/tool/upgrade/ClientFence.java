@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Keeps callers away from servers for as long as this process lives: the platform's rules expire
  * unless they are renewed. A fence that cannot be had costs a warning, never the step.
  */
-final class ClientFence {
+public final class ClientFence {
 
     private static final Duration RENEWAL = TrafficControl.TIMEOUT.dividedBy(4);
 
@@ -32,7 +32,7 @@ final class ClientFence {
     private static final Duration DELAY_POLL = Duration.ofMillis(200);
 
     /** Makes a server leave or join its cluster. */
-    interface MembershipChange {
+    public interface MembershipChange {
         void make() throws StepFailedException, InterruptedException;
     }
 
@@ -49,13 +49,14 @@ final class ClientFence {
     private long retransmittedAtMs;
     private Duration longestWait = Duration.ZERO;
 
-    ClientFence(Observer observer, TrafficControl traffic) {
+    public ClientFence(Observer observer, TrafficControl traffic) {
         this.observer = observer;
         this.traffic = traffic;
     }
 
     /** Returns whether the restriction is in force. */
-    boolean restrict(String node, Access access) throws StepFailedException, InterruptedException {
+    public boolean restrict(String node, Access access)
+            throws StepFailedException, InterruptedException {
         if (unusable.contains(node)) {
             return false;
         }
@@ -72,7 +73,7 @@ final class ClientFence {
             return false;
         }
         if (inForce && first) {
-            observer.log().accept("  keeping clients away from " + node);
+            observer.say("keeping clients away from " + node);
         }
         return inForce;
     }
@@ -92,7 +93,7 @@ final class ClientFence {
     }
 
     /** The nodes whose restriction is in force. */
-    Set<String> fencedNodes() {
+    public Set<String> fencedNodes() {
         return Set.copyOf(fenced);
     }
 
@@ -104,7 +105,7 @@ final class ClientFence {
      * Applies the restrictions again, which a new container or pod needs at once. Returns whether
      * all are in force.
      */
-    synchronized boolean renew() {
+    public synchronized boolean renew() {
         boolean inForce = unusable.isEmpty();
         try {
             for (Map.Entry<String, Access> node : restricted.entrySet()) {
@@ -117,7 +118,7 @@ final class ClientFence {
         }
     }
 
-    boolean canDelayWrites(String node) {
+    public boolean canDelayWrites(String node) {
         return !unusable.contains(node) && traffic.canDelayWrites(node);
     }
 
@@ -125,7 +126,7 @@ final class ClientFence {
      * Delays clients' HTTP naming writes from before a change until the servers have all followed
      * it.
      */
-    void delayWrites(MembershipChange change, Observer.Check followed)
+    public void delayWrites(MembershipChange change, Observer.Check followed)
             throws StepFailedException, InterruptedException {
         Ticker ticker = observer.ticker();
         // a write that still waits for TCP after the last delay would wait through this one too
@@ -133,7 +134,7 @@ final class ClientFence {
         long beganMs = ticker.nowMs();
         long endMs = beganMs + DELAY_LIMIT.toMillis();
         setDelay(DELAY.toSeconds());
-        observer.log().accept("  delaying HTTP naming writes");
+        observer.say("delaying HTTP naming writes");
         Runnable stopExtending =
                 ticker.repeat(
                         DELAY_RENEWAL,
@@ -161,7 +162,7 @@ final class ClientFence {
             retransmittedAtMs = ticker.nowMs() + delayMs + 3 * RETRANSMISSION_MS;
             longestWait = Collections.max(List.of(longestWait, retransmissionAfter(delayMs)));
         }
-        observer.log().accept("  writes flow again after %d ms".formatted(delayMs));
+        observer.say("writes flow again after %d ms".formatted(delayMs));
     }
 
     /** When TCP first repeats a packet that has been dropped for this long. */
@@ -173,12 +174,12 @@ final class ClientFence {
         return Duration.ofMillis(waitMs);
     }
 
-    boolean hasDelayedWritesSince(long timeMs) {
+    public boolean hasDelayedWritesSince(long timeMs) {
         return delayedUntilMs >= timeMs;
     }
 
     /** The longest that a client's write can have waited since the last call of this method. */
-    Duration takeLongestWait() {
+    public Duration takeLongestWait() {
         Duration longest = longestWait;
         longestWait = Duration.ZERO;
         return longest;
@@ -196,7 +197,7 @@ final class ClientFence {
     private void setDelay(long seconds) {
         try {
             traffic.delayWrites(Duration.ofSeconds(seconds));
-            long untilMs = observer.ticker().nowMs() + seconds * 1000;
+            long untilMs = observer.nowMs() + seconds * 1000;
             // the end of a delay that never began must not count as one
             delayedUntilMs = seconds > 0 ? untilMs : Math.min(delayedUntilMs, untilMs);
         } catch (IOException e) {
@@ -207,7 +208,7 @@ final class ClientFence {
     }
 
     /** Admits everyone, also where a killed run has left a fence. */
-    void open(String node) throws StepFailedException, InterruptedException {
+    public void open(String node) throws StepFailedException, InterruptedException {
         boolean wasRestricted;
         synchronized (this) {
             fenced.remove(node);
@@ -219,7 +220,7 @@ final class ClientFence {
         }
         try {
             if (traffic.restrict(node, Access.EVERYONE) && wasRestricted) {
-                observer.log().accept("  clients can reach " + node + " again");
+                observer.say("clients can reach " + node + " again");
             }
         } catch (IOException e) {
             observer.retry(
@@ -232,7 +233,7 @@ final class ClientFence {
     /**
      * Opens every fence of this run. The renewals end first, so a failure leaves rules that expire.
      */
-    void openAll() throws StepFailedException, InterruptedException {
+    public void openAll() throws StepFailedException, InterruptedException {
         List<String> nodes;
         synchronized (this) {
             nodes = List.copyOf(restricted.keySet());

@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade;
 
+import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.plan.Step;
 import dev.catamaran.tool.upgrade.settings.TemporarySettings;
 import java.util.ArrayList;
@@ -39,22 +40,10 @@ public record JobProgress(
         later = Objects.requireNonNullElse(later, steps.isEmpty() ? "" : steps.get(0).to());
     }
 
-    /** The mark with the address that the current step works on. */
-    static final String NODE = "node";
-
-    /** The mark with the release that this node ran before the step. */
-    static final String FROM = "from";
-
-    /** Marks that the step's new server has opened its port. */
-    static final String ANSWERED = "answered";
-
-    /** Marks that the step may have ordered its phase. */
-    static final String ORDERED = "ordered";
-
     /**
      * Begins a failure that did not stop its step: content that a rollback or undo has not kept.
      */
-    static final String NOT_KEPT = "not kept: ";
+    public static final String NOT_KEPT = "not kept: ";
 
     /**
      * How a step ended.
@@ -65,7 +54,7 @@ public record JobProgress(
     public record StepResult(
             String step, String node, long beganMs, long endedMs, String summary) {}
 
-    static JobProgress of(boolean rollback, List<Step> steps, List<String> paused) {
+    public static JobProgress of(boolean rollback, List<Step> steps, List<String> paused) {
         return new JobProgress(
                 rollback,
                 steps,
@@ -113,17 +102,34 @@ public record JobProgress(
         return steps.subList(done.size(), steps.size());
     }
 
-    Optional<String> mark(String key) {
-        return Optional.ofNullable(marks.get(key));
+    public Optional<String> mark(Mark mark) {
+        return Optional.ofNullable(marks.get(mark.key()));
     }
 
-    JobProgress withMarks(Consumer<Map<String, String>> change) {
+    public boolean has(Mark mark) {
+        return marks.containsKey(mark.key());
+    }
+
+    public JobProgress with(Mark mark, String value) {
+        return withMarks(changed -> changed.put(mark.key(), value));
+    }
+
+    /** The key of the mark that tells how far a command has got for a node. */
+    static String key(CommandName command, String address) {
+        return command.key() + " " + address;
+    }
+
+    public boolean hasBegun(CommandName command, String address) {
+        return marks.containsKey(key(command, address));
+    }
+
+    public JobProgress withMarks(Consumer<Map<String, String>> change) {
         Map<String, String> changed = new TreeMap<>(marks);
         change.accept(changed);
         return new JobProgress(rollback, steps, done, changed, paused, failures, earlier, later);
     }
 
-    JobProgress withPaused(String address, boolean isPaused) {
+    public JobProgress withPaused(String address, boolean isPaused) {
         TreeSet<String> changed = new TreeSet<>(paused);
         changed.remove(address);
         if (isPaused) {
@@ -133,22 +139,22 @@ public record JobProgress(
                 rollback, steps, done, marks, List.copyOf(changed), failures, earlier, later);
     }
 
-    JobProgress withReleases(String from, String to) {
+    public JobProgress withReleases(String from, String to) {
         return new JobProgress(rollback, steps, done, marks, paused, failures, from, to);
     }
 
-    JobProgress withDone(StepResult result) {
+    public JobProgress withDone(StepResult result) {
         return new JobProgress(
                 rollback, steps, append(done, result), Map.of(), paused, failures, earlier, later);
     }
 
-    JobProgress withFailure(StepResult result) {
+    public JobProgress withFailure(StepResult result) {
         return new JobProgress(
                 rollback, steps, done, marks, paused, append(failures, result), earlier, later);
     }
 
     /** The same job with the steps of a rollback in place of the remaining ones. */
-    JobProgress turnedBack(List<Step> back) {
+    public JobProgress turnedBack(List<Step> back) {
         List<Step> all = new ArrayList<>(steps.subList(0, done.size()));
         all.addAll(back);
         return new JobProgress(true, all, done, Map.of(), paused, failures, earlier, later);

@@ -25,7 +25,9 @@ public record Observer(
         UpgradeFile file, ClusterClient cluster, Ticker ticker, Consumer<String> log, Alarm alarm) {
 
     private static final Duration POLL = Duration.ofSeconds(1);
-    private static final long LOG_INTERVAL_MS = 15_000;
+
+    /** A shorter wait is not mentioned. */
+    private static final long NOTABLE_WAIT_MS = 15_000;
 
     /** A server starts within this time, so a shorter wait is no sign of trouble. */
     private static final long USUAL_WAIT_MS = 90_000;
@@ -50,12 +52,12 @@ public record Observer(
         this(file, cluster, ticker, log, () -> {});
     }
 
-    Observer with(Alarm other) {
+    public Observer with(Alarm other) {
         return new Observer(file, cluster, ticker, log, other);
     }
 
     /** Lets time pass, unless the alarm is raised. */
-    void pause(Duration duration) throws StepFailedException, InterruptedException {
+    public void pause(Duration duration) throws StepFailedException, InterruptedException {
         long end = ticker.nowMs() + duration.toMillis();
         for (long left = duration.toMillis(); left > 0; left = end - ticker.nowMs()) {
             ticker.pause(Duration.ofMillis(Math.min(left, POLL.toMillis())));
@@ -63,8 +65,21 @@ public record Observer(
         }
     }
 
+    /** Logs a line of the current step's progress. */
+    public void say(String text) {
+        log.accept("  " + text);
+    }
+
+    public long nowMs() {
+        return ticker.nowMs();
+    }
+
+    public List<String> addresses() {
+        return file.addresses();
+    }
+
     /** Logs a problem that does not stop the step. */
-    void warn(String problem) {
+    public void warn(String problem) {
         log.accept("  warning: " + problem);
     }
 
@@ -77,7 +92,7 @@ public record Observer(
         await(what, file.times().gate(), check);
     }
 
-    void await(String what, Duration limit, Check check)
+    public void await(String what, Duration limit, Check check)
             throws StepFailedException, InterruptedException {
         List<String> problems = poll(what, limit, check);
         if (!problems.isEmpty()) {
@@ -87,7 +102,7 @@ public record Observer(
     }
 
     /** Waits until the cluster's state has no problems, and returns that state. */
-    ClusterState awaitState(String what, Function<ClusterState, List<String>> problems)
+    public ClusterState awaitState(String what, Function<ClusterState, List<String>> problems)
             throws StepFailedException, InterruptedException {
         List<ClusterState> last = new ArrayList<>();
         await(
@@ -101,7 +116,7 @@ public record Observer(
     }
 
     /** Waits for a condition that the step can do without, and returns whether it held. */
-    boolean awaitOrWarn(String what, Duration limit, Check check, String consequence)
+    public boolean awaitOrWarn(String what, Duration limit, Check check, String consequence)
             throws StepFailedException, InterruptedException {
         List<String> problems = poll(what, limit, check);
         if (!problems.isEmpty()) {
@@ -111,10 +126,11 @@ public record Observer(
     }
 
     /** Repeats a check until it holds or the time is up, and returns its last problems. */
-    List<String> poll(String what, Duration limit, Check check)
+    public List<String> poll(String what, Duration limit, Check check)
             throws StepFailedException, InterruptedException {
         long began = ticker.nowMs();
-        long logged = began;
+        long lastLoggedMs = began;
+        String logged = "";
         List<String> lastRead = List.of();
         for (int attempt = 1; ; attempt++) {
             alarm.raise();
@@ -134,32 +150,31 @@ public record Observer(
             if (problems.isEmpty() || (now - began >= limit.toMillis() && attempt >= 3)) {
                 return problems;
             }
-            if (now - logged >= LOG_INTERVAL_MS) {
-                logged = now;
-                long seconds = (now - began) / 1000;
-                log.accept(
-                        now - began < USUAL_WAIT_MS
-                                ? "  waiting for %s (%d s)".formatted(what, seconds)
-                                : "  still waiting for %s (%d s; the limit is %d s): %s"
-                                        .formatted(
-                                                what, seconds, limit.toSeconds(), problems.get(0)));
+            String message =
+                    now - began < USUAL_WAIT_MS
+                            ? "  waiting for %s (up to %d s)".formatted(what, limit.toSeconds())
+                            : "  still waiting for %s: %s".formatted(what, problems.get(0));
+            if (now - lastLoggedMs >= NOTABLE_WAIT_MS && !message.equals(logged)) {
+                lastLoggedMs = now;
+                logged = message;
+                log.accept(message);
             }
             ticker.pause(POLL);
         }
     }
 
     /** Waits until a node can be read, and returns what it shows. */
-    Inventory inventory(String address) throws StepFailedException, InterruptedException {
+    public Inventory inventory(String address) throws StepFailedException, InterruptedException {
         return inventory(address, file.times().gate());
     }
 
-    Inventory inventory(String address, Duration limit)
+    public Inventory inventory(String address, Duration limit)
             throws StepFailedException, InterruptedException {
         return retry("the records of " + address, limit, () -> cluster.inventory(address));
     }
 
     /** What every node shows. */
-    Collection<Inventory> inventories() throws IOException {
+    public Collection<Inventory> inventories() throws IOException {
         return cluster.inventories(file.addresses()).values();
     }
 
@@ -168,12 +183,13 @@ public record Observer(
      *
      * @param further finds other problems in each reading
      */
-    Check agreement(Baseline before, Function<Map<String, Inventory>, List<String>> further) {
+    public Check agreement(
+            Baseline before, Function<Map<String, Inventory>, List<String>> further) {
         return agreement(file.addresses(), before, further);
     }
 
     /** The same among some nodes. */
-    Check agreement(
+    public Check agreement(
             List<String> nodes,
             Baseline before,
             Function<Map<String, Inventory>, List<String>> further) {
@@ -181,46 +197,45 @@ public record Observer(
     }
 
     /** A call to the servers that may fail for a moment. */
-    interface Call<T> {
+    public interface Call<T> {
         T get() throws IOException, InterruptedException;
     }
 
     /** Calls that have no result. */
-    interface Action {
+    public interface Action {
         void run() throws IOException, InterruptedException;
+
+        /** A check that holds once the calls succeed. */
+        default Check asCheck() {
+            return () -> {
+                run();
+                return List.of();
+            };
+        }
     }
 
     /** Repeats an action until it succeeds, for as long as a gate may take. */
-    void perform(String what, Action action) throws StepFailedException, InterruptedException {
-        await(
-                what,
-                () -> {
-                    action.run();
-                    return List.of();
-                });
+    public void perform(String what, Action action)
+            throws StepFailedException, InterruptedException {
+        await(what, action.asCheck());
     }
 
     /** The same for a call, whose result it returns. */
-    <T> T retry(String what, Call<T> call) throws StepFailedException, InterruptedException {
+    public <T> T retry(String what, Call<T> call) throws StepFailedException, InterruptedException {
         return retry(what, file.times().gate(), call);
     }
 
     /** The same with another time limit. */
-    <T> T retry(String what, Duration limit, Call<T> call)
+    public <T> T retry(String what, Duration limit, Call<T> call)
             throws StepFailedException, InterruptedException {
         List<T> result = new ArrayList<>();
-        await(
-                what,
-                limit,
-                () -> {
-                    result.add(call.get());
-                    return List.of();
-                });
+        Action attempt = () -> result.add(call.get());
+await(what, limit, attempt.asCheck());
         return result.get(0);
     }
 
     /** The other jobs that the cluster's lock names at any node that answers. */
-    List<String> otherDrivers(String ownJob) {
+    public List<String> otherDrivers(String ownJob) {
         TreeSet<String> others = new TreeSet<>();
         for (String address : file.addresses()) {
             try {

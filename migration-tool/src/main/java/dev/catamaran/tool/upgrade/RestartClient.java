@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The calls to servers that {@link RestartSequence} needs. Each may be repeated. */
+/** The calls to servers that a restart needs. Each may be repeated. */
 public interface RestartClient {
 
     /** Whether the driver can open a new connection to a server's HTTP port. */

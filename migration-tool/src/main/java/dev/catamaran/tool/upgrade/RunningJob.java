@@ -4,8 +4,6 @@ import dev.catamaran.tool.live.Parallel;
 import dev.catamaran.tool.model.config.ConfigKey;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.plan.Content;
-import dev.catamaran.tool.upgrade.plan.NodeState;
-import dev.catamaran.tool.upgrade.plan.Software;
 import dev.catamaran.tool.upgrade.plan.Step;
 import dev.catamaran.tool.upgrade.settings.TemporarySettings;
 import java.io.IOException;
@@ -16,42 +14,57 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * A job's progress, and the commands whose effects must survive a kill: each is marked in the store
  * before and after it runs, so that a resumed step neither skips nor wrongly repeats it.
  */
-final class RunningJob implements TemporarySettings.Journal {
+public final class RunningJob implements TemporarySettings.Journal {
 
-    private static final String BEGUN = "begun";
-    private static final String DONE = "done";
-    private static final String NO_ANSWER = "no answer";
+    /** How far a command has got. Released jobs hold these texts. */
+    private enum State {
+        BEGUN("begun"),
+        DONE("done"),
+        /** Its server never opened its port. */
+        NO_ANSWER("no answer");
+
+        final String text;
+
+        State(String text) {
+            this.text = text;
+        }
+    }
+
+    /** Work that the journal counts as one command. */
+    public interface Work {
+        void run() throws IOException, StepFailedException, InterruptedException;
+    }
 
     private final Observer observer;
     private final Platform platform;
     private final JobStore store;
     private JobProgress progress;
 
-    RunningJob(Observer observer, Platform platform, JobStore store, JobProgress progress) {
+    public RunningJob(Observer observer, Platform platform, JobStore store, JobProgress progress) {
         this.observer = observer;
         this.platform = platform;
         this.store = store;
         this.progress = progress;
     }
 
-    JobProgress progress() {
+    public JobProgress progress() {
         return progress;
     }
 
-    boolean refusesWhileStopped() {
-        return platform.inspector().refusesWhileStopped();
+    public PlatformInspector inspector() {
+        return platform.inspector();
     }
 
     /** Nacos has no list of betas, so without the database's each config takes one call. */
-    Predicate<ConfigKey> betaCandidates() throws InterruptedException {
+    public Predicate<ConfigKey> betaCandidates() throws InterruptedException {
 
         try {
             return Content.betaCandidates(
@@ -61,16 +74,16 @@ final class RunningJob implements TemporarySettings.Journal {
         }
     }
 
-    boolean usesMysql() {
+    public boolean usesMysql() {
         return progress.steps().stream().anyMatch(step -> step.kind() == Step.Kind.SCHEMA);
     }
 
-    JobStore store() {
+    public JobStore store() {
         return store;
     }
 
     /** How long persistent writes may wait while the last Nacos 1.x server is replaced. */
-    Duration writeGap() throws IOException {
+    public Duration writeGap() throws IOException {
         return store.baseline().writeGap().plus(platform.inspector().extraWriteGap());
     }
 
@@ -78,7 +91,7 @@ final class RunningJob implements TemporarySettings.Journal {
      * Why a reboot would start other servers than those that run, for a run that has failed
      * already.
      */
-    List<String> bootProblems() {
+    public List<String> bootProblems() {
         try {
             return platform.inspector().bootProblems();
         } catch (IOException e) {
@@ -89,7 +102,7 @@ final class RunningJob implements TemporarySettings.Journal {
     }
 
     /** Fails unless a reboot would start the servers that run now. */
-    void requireSameAfterReboot() throws StepFailedException, InterruptedException {
+    public void requireSameAfterReboot() throws StepFailedException, InterruptedException {
         List<String> problems =
                 observer.poll(
                         "the units that start at boot",
@@ -102,7 +115,7 @@ final class RunningJob implements TemporarySettings.Journal {
         }
     }
 
-    void update(UnaryOperator<JobProgress> change) throws IOException {
+    public void update(UnaryOperator<JobProgress> change) throws IOException {
         JobProgress changed = change.apply(progress);
         store.save(changed);
         progress = changed;
@@ -118,66 +131,94 @@ final class RunningJob implements TemporarySettings.Journal {
         update(now -> now.withPaused(entry, listed));
     }
 
-    Optional<String> mark(String key) {
-        return progress.mark(key);
+    public Optional<String> mark(Mark mark) {
+        return progress.mark(mark);
     }
 
-    private void changeMarks(Consumer<Map<String, String>> change) throws IOException {
-        update(now -> now.withMarks(change));
+    public boolean has(Mark mark) {
+        return progress.has(mark);
+    }
+
+    public void set(Mark mark) throws IOException {
+        set(mark, "yes");
+    }
+
+    public void set(Mark mark, Object value) throws IOException {
+        update(now -> now.with(mark, value.toString()));
+    }
+
+    /** A mark that holds a time or a count; 0 if it is not set. */
+    public long number(Mark mark) {
+        return mark(mark).map(Long::parseLong).orElse(0L);
     }
 
     /** Marks the present time, unless an earlier run has marked one. Returns the marked time. */
-    long markTime(String key) throws IOException {
-        if (mark(key).isEmpty()) {
-            setMark(key, Long.toString(observer.ticker().nowMs()));
+    public long markTime(Mark mark) throws IOException {
+        if (!has(mark)) {
+            set(mark, observer.nowMs());
         }
-        return Long.parseLong(mark(key).orElseThrow());
+        return number(mark);
     }
 
-    void setMark(String key, String value) throws IOException {
-        changeMarks(marks -> marks.put(key, value));
-    }
-
-    void clearMark(String key) throws IOException {
-        changeMarks(marks -> marks.remove(key));
+    public void clear(Mark... marks) throws IOException {
+        forget(key -> Stream.of(marks).map(Mark::key).anyMatch(key::equals));
     }
 
     /** Forgets the commands that this step has run for a node. */
-    void forgetCommands(String address) throws IOException {
-        changeMarks(marks -> marks.keySet().removeIf(key -> key.endsWith(" " + address)));
+    public void forgetCommands(String address) throws IOException {
+        forget(key -> key.endsWith(" " + address));
     }
 
-    void forget(List<CommandName> names, String address) throws IOException {
-        changeMarks(marks -> names.forEach(name -> marks.remove(key(name, address))));
+    public void forget(List<CommandName> names, String address) throws IOException {
+        forget(key -> names.stream().anyMatch(name -> key.equals(JobProgress.key(name, address))));
     }
 
-    boolean hasBegun(CommandName name, String address) {
-        return mark(key(name, address)).isPresent();
+    private void forget(Predicate<String> keys) throws IOException {
+        update(now -> now.withMarks(marks -> marks.keySet().removeIf(keys)));
     }
 
-    boolean hasRun(CommandName name, String address) {
-        return mark(key(name, address)).equals(Optional.of(DONE));
+    public boolean hasBegun(CommandName name, String address) {
+        return progress.hasBegun(name, address);
     }
 
-    private static String key(CommandName name, String address) {
-        return name.key() + " " + address;
+    public boolean hasRun(CommandName name, String address) {
+        return is(State.DONE, name, address);
+    }
+
+    private boolean is(State state, CommandName name, String address) {
+        return state.text.equals(progress.marks().get(JobProgress.key(name, address)));
+    }
+
+    private void set(State state, CommandName name, String address) throws IOException {
+        update(
+                now ->
+                        now.withMarks(
+                                marks -> marks.put(JobProgress.key(name, address), state.text)));
     }
 
     /** Runs a command, if the file has it, unless this step has already run it to its end. */
-    void once(CommandName name, String address)
+    public void once(CommandName name, String address)
             throws IOException, StepFailedException, InterruptedException {
-        if (observer.file().has(name) && !hasRun(name, address)) {
+        if (observer.file().has(name)) {
+            once(name, address, () -> run(name, address));
+        }
+    }
+
+    /** The same for work that runs the command itself. */
+    public void once(CommandName name, String address, Work work)
+            throws IOException, StepFailedException, InterruptedException {
+        if (!hasRun(name, address)) {
             begin(name, address);
-            run(name, address);
-            setMark(key(name, address), DONE);
+            work.run();
+            set(State.DONE, name, address);
         }
     }
 
     /** The same at every node, side by side where each has a machine of its own. */
-    void onceAtEveryNode(CommandName name)
+    public void onceAtEveryNode(CommandName name)
             throws IOException, StepFailedException, InterruptedException {
         List<String> left =
-                observer.file().addresses().stream()
+                observer.addresses().stream()
                         .filter(node -> observer.file().has(name) && !hasRun(name, node))
                         .toList();
         if (left.size() < 2 || !platform.inspector().hasSeparateMachines()) {
@@ -203,7 +244,7 @@ final class RunningJob implements TemporarySettings.Journal {
                 });
         for (String node : left) {
             if (!failures.containsKey(node)) {
-                setMark(key(name, node), DONE);
+                set(State.DONE, name, node);
             }
         }
         if (!failures.isEmpty()) {
@@ -216,49 +257,29 @@ final class RunningJob implements TemporarySettings.Journal {
         if (Thread.interrupted()) {
             throw new InterruptedException();
         }
-        setMark(key(name, address), BEGUN);
+        set(State.BEGUN, name, address);
     }
 
     private void run(CommandName name, String address)
             throws StepFailedException, InterruptedException {
-        observer.log().accept("  " + name.key() + " " + address);
-        platform.run(name, address, stepWithReleases());
+        observer.say(name.key() + " " + address);
+        platform.run(name, address, step());
     }
 
-    private Step stepWithReleases() {
+    /** The current step, with the release that its node really ran. */
+    public Step step() {
         Step step = progress.current().orElseThrow();
-        return new Step(
-                step.kind(), step.number(), mark(JobProgress.FROM).orElse(step.from()), step.to());
+        return new Step(step.kind(), step.number(), mark(Mark.FROM).orElse(step.from()), step.to());
     }
 
     /**
      * A killed run may have brought a server up, but not yet made it the one that a reboot starts.
      */
-    void finishStart(CommandName name, String address)
+    public void finishStart(CommandName name, String address)
             throws IOException, StepFailedException, InterruptedException {
-        if (mark(key(name, address)).equals(Optional.of(BEGUN))) {
-            platform.finishStart(name, address, stepWithReleases());
-            setMark(key(name, address), DONE);
-        }
-    }
-
-    /** Stops a server, and waits until it no longer answers. */
-    void stop(ManagedServer server, String address)
-            throws IOException, StepFailedException, InterruptedException {
-        CommandName name = server.stop();
-        if (!hasRun(name, address)) {
-            begin(name, address);
-            stopIfRunning(name, address, !observer.cluster().node(address).runs(Software.NONE));
-            observer.await(
-                    "%s to stop at %s".formatted(server.title(), address),
-                    observer.file().times().command(),
-                    () -> {
-                        NodeState node = observer.cluster().node(address);
-                        return server.runs().test(node) || node.runs(Software.UNKNOWN)
-                                ? List.of("it still answers. Does a supervisor restart it?")
-                                : List.of();
-                    });
-            setMark(key(name, address), DONE);
+        if (is(State.BEGUN, name, address)) {
+            platform.finishStart(name, address, step());
+            set(State.DONE, name, address);
         }
     }
 
@@ -266,7 +287,7 @@ final class RunningJob implements TemporarySettings.Journal {
      * An operator's stop script often fails when nothing runs, which is no failure of the step. A
      * built-in stop that fails may have left a server that hangs.
      */
-    void stopIfRunning(CommandName name, String address, boolean answers)
+    public void stopIfRunning(CommandName name, String address, boolean answers)
             throws StepFailedException, InterruptedException {
         try {
             run(name, address);
@@ -276,7 +297,7 @@ final class RunningJob implements TemporarySettings.Journal {
                             && !platform.inspector().isStopped(address))) {
                 throw failed;
             }
-            observer.log().accept("  that failed, but nothing answered at " + address + " before");
+            observer.say("that failed, but nothing answered at " + address + " before");
         }
     }
 
@@ -286,74 +307,48 @@ final class RunningJob implements TemporarySettings.Journal {
      * @param stop ends what is left of an attempt that never answered
      * @param answers whether the server has opened its port
      */
-    void start(CommandName name, CommandName stop, String address, Observer.Check answers)
+    public void start(CommandName name, CommandName stop, String address, Observer.Check answers)
             throws IOException, StepFailedException, InterruptedException {
-        String key = key(name, address);
         // a call to the address of a stopped container waits for its timeout, inside the gap
         boolean mayRun = !platform.inspector().isStopped(address);
         if ((mayRun && answers.problems().isEmpty()) || hasRun(name, address)) {
             return;
         }
-        if (mark(key).equals(Optional.of(BEGUN))
+        if (is(State.BEGUN, name, address)
                 && mayRun
                 && platform.inspector().mayBeStarting(address)
                 && observer.poll("an earlier start of " + address, startLimit(), answers)
                         .isEmpty()) {
             return;
         }
-        if (mark(key).isPresent()) {
+        if (hasBegun(name, address)) {
             stopIfRunning(stop, address, false);
         }
         try {
             once(name, address);
         } catch (StepFailedException failed) {
-            setMark(key, NO_ANSWER);
+            set(State.NO_ANSWER, name, address);
             throw failed;
         }
     }
 
     /** Waits for a started server to answer; if it does not, the next run starts it again. */
-    void awaitStart(CommandName name, String address, Observer.Check answers)
+    public void awaitStart(CommandName name, String address, Observer.Check answers)
             throws IOException, StepFailedException, InterruptedException {
         List<String> problems;
         try {
             problems = observer.poll(address + " to answer", startLimit(), answers);
         } catch (StepFailedException alarm) {
-            setMark(key(name, address), NO_ANSWER);
+            set(State.NO_ANSWER, name, address);
             throw alarm;
         }
         if (!problems.isEmpty()) {
-            setMark(key(name, address), NO_ANSWER);
+            set(State.NO_ANSWER, name, address);
             throw new StepFailedException(
                     "%s did not come back within %d s of %s. Read the server's log"
                             .formatted(address, startLimit().toSeconds(), name.key()),
                     problems);
         }
-    }
-
-    /** Waits for the platform's probes. On the way back, a failing one is only a warning. */
-    void awaitProbes(String address) throws IOException, StepFailedException, InterruptedException {
-        String what = address + " to pass its probes";
-        Duration limit = startLimit().plus(platform.inspector().probeDelay(address));
-        Observer.Check check = () -> platform.inspector().probeProblems(address);
-        if (progress.rollback() || mark(Undo.CAUSE).isPresent()) {
-            observer.awaitOrWarn(what, limit, check, "clients may not reach " + address);
-        } else {
-            observer.await(what, limit, check);
-        }
-    }
-
-    /** A check that this server answers at an address. */
-    Observer.Check answersAs(ManagedServer server, String address) {
-        return () -> {
-            NodeState node = observer.cluster().node(address);
-            if (server.runs().test(node)) {
-                return List.of();
-            }
-            return node.problems().isEmpty()
-                    ? List.of(node.software().title() + " answers, not " + server.title())
-                    : node.problems();
-        };
     }
 
     private Duration startLimit() {

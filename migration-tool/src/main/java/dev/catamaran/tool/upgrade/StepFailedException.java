@@ -14,8 +14,15 @@ public sealed class StepFailedException extends Exception {
      * A failure that taking the step back would not cure, so the run stops and the operator
      * decides.
      */
-    static final class UndoWouldNotHelp extends StepFailedException {
-        UndoWouldNotHelp(String message) {
+    public static final class UndoWouldNotHelp extends StepFailedException {
+        public UndoWouldNotHelp(String message) {
+            super(message);
+        }
+    }
+
+    /** An undo has stopped the new server, but the old one must not be started. */
+    public static final class NoReturn extends StepFailedException {
+        public NoReturn(String message) {
             super(message);
         }
     }
@@ -58,7 +65,7 @@ public sealed class StepFailedException extends Exception {
         return new Refused(message, findings);
     }
 
-    StepFailedException(String message, List<String> problems) {
+    public StepFailedException(String message, List<String> problems) {
         super(
                 message
                         + problems.stream()
@@ -70,7 +77,7 @@ public sealed class StepFailedException extends Exception {
     }
 
     /** The same failure, for one that lies among the nodes that the step has left alone. */
-    StepFailedException notCausedBy(String node) {
+    public StepFailedException notCausedBy(String node) {
         return new UndoWouldNotHelp(
                 "%s\nThe step was not undone, because restarting %s would not cure this. Repair what catamaran doctor reports, and go on"
                         .formatted(getMessage(), node.isEmpty() ? "a server" : node));

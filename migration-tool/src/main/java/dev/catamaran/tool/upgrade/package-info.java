@@ -1,4 +1,7 @@
-/** The upgrade driver: takes the planned steps through ports for the cluster, commands and time. */
+/**
+ * What every part of the driver shares: the job's journal, and the clients of servers and
+ * platforms.
+ */
 @NullMarked
 package dev.catamaran.tool.upgrade;
 

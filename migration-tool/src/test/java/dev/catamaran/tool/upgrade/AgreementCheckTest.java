@@ -7,6 +7,7 @@ import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.tool.live.nacos.Instances;
 import dev.catamaran.tool.upgrade.plan.Baseline;
+import dev.catamaran.tool.upgrade.plan.Departures;
 import dev.catamaran.tool.upgrade.plan.Inventory;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
@@ -32,7 +33,10 @@ class AgreementCheckTest {
                             List.of("a", "b"),
                             before,
                             reading ->
-                                    List.copyOf(before.missingFrom(reading.values()).ephemeral()));
+                                    List.copyOf(
+                                            Departures.of(before, before, reading.values())
+                                                    .missing()
+                                                    .ephemeral()));
 
     private static List<InstanceRecord> instances(String... services) {
         return Stream.of(services)

@@ -2,7 +2,7 @@ package dev.catamaran.tool.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.catamaran.tool.upgrade.Driver.Result;
+import dev.catamaran.tool.upgrade.driver.Driver.Result;
 import dev.catamaran.tool.upgrade.plan.Software;
 import dev.catamaran.tool.upgrade.report.UpgradeReport;
 import dev.catamaran.tool.upgrade.watch.Event;
@@ -37,7 +37,7 @@ class ClientImpactTest {
                 };
         assertThat(summary(run, run.upgrade()))
                 .contains(
-                        "missed 3 instances for up to 4 s (12 instance-seconds), and 2 of the"
+                        "lacked 3 instances for up to 4 s (12 instance-seconds), and 2 of the"
                                 + " driver's probes failed")
                 .doesNotContain("harm");
     }
@@ -53,7 +53,7 @@ class ClientImpactTest {
                                                 run.cluster.restarts.access(one.address)
                                                         == TrafficControl.Access.DRIVER);
         assertThat(summary(run, run.upgrade()))
-                .contains("missed no instance, and none of the driver's probes failed");
+                .contains("lacked no instance, and none of the driver's probes failed");
     }
 
     @ParameterizedTest
@@ -112,8 +112,7 @@ class ClientImpactTest {
                         "all writes and publishes fail",
                         "] back-to-mirroring");
         assertThat(run.timeline).noneMatch(event -> event.kind() == Event.Kind.HARM);
-        assertThat(summary(run, result))
-                .contains("missed no instance", "persistent writes waited or failed");
+        assertThat(summary(run, result)).contains("lacked no instance", "no server answered for");
     }
 
     @Test

@@ -6,8 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.catamaran.tool.companion.LdapCompatibility;
 import dev.catamaran.tool.model.config.ConfigKey;
 import dev.catamaran.tool.model.config.ContentKey;
-import dev.catamaran.tool.upgrade.Driver.Outcome;
-import dev.catamaran.tool.upgrade.Driver.Result;
+import dev.catamaran.tool.upgrade.driver.Driver.Outcome;
+import dev.catamaran.tool.upgrade.driver.Driver.Result;
+import dev.catamaran.tool.upgrade.driver.StoreCheck;
 import dev.catamaran.tool.upgrade.plan.Content;
 import dev.catamaran.tool.upgrade.watch.Event;
 import java.io.IOException;
@@ -130,7 +131,7 @@ class ContentGateTest {
     @Test
     void aJobOfAnEarlierReleaseHasNoReadingAndGoesOn() {
         pause(run);
-        run.content = Optional.empty();
+        run.files.remove(Saved.CONTENT);
         assertEnds(run, run.upgrade(), Outcome.UPGRADED, "2.5.1", "resumed");
     }
 

@@ -5,12 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.catamaran.judgement.Phase;
 import dev.catamaran.registry.digest.RegistryTable;
-import dev.catamaran.tool.upgrade.Driver.Outcome;
-import dev.catamaran.tool.upgrade.Driver.Result;
 import dev.catamaran.tool.upgrade.JobProgress.StepResult;
 import dev.catamaran.tool.upgrade.SimulatedCluster.Machine;
+import dev.catamaran.tool.upgrade.driver.Driver.Outcome;
+import dev.catamaran.tool.upgrade.driver.Driver.Result;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
-import dev.catamaran.tool.upgrade.plan.Fingerprint;
 import dev.catamaran.tool.upgrade.plan.NodeState;
 import dev.catamaran.tool.upgrade.plan.Planner;
 import dev.catamaran.tool.upgrade.plan.Software;
@@ -141,7 +140,7 @@ class DriverTest {
     @Test
     void aJobOfAReleaseThatTookNoFingerprintGoesOn() {
         pauseAfter(run, "catamaran-1");
-        run.fingerprint = Fingerprint.NONE;
+        run.files.remove(Saved.FINGERPRINT);
 
         run.assertEndsOn(Software.NACOS_2, run.upgrade(), "resumed");
     }

@@ -2,6 +2,8 @@ package dev.catamaran.tool.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.catamaran.tool.upgrade.driver.Admission;
+import dev.catamaran.tool.upgrade.driver.Driver;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.plan.Step;
 import java.time.Duration;
@@ -62,7 +64,7 @@ class ProbeGateTest {
                         "anna",
                         "host",
                         Set.of(),
-                        step -> true);
+                        step -> true, false);
 
         Driver.Result result = new Driver(observer, platform, run, plan, options).run();
 

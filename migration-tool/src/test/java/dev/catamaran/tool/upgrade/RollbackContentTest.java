@@ -3,9 +3,8 @@ package dev.catamaran.tool.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.catamaran.tool.model.config.ConfigKey;
-import dev.catamaran.tool.upgrade.Driver.Outcome;
-import dev.catamaran.tool.upgrade.Driver.Result;
-import dev.catamaran.tool.upgrade.plan.Baseline;
+import dev.catamaran.tool.upgrade.driver.Driver.Outcome;
+import dev.catamaran.tool.upgrade.driver.Driver.Result;
 import dev.catamaran.tool.upgrade.plan.Software;
 import dev.catamaran.tool.upgrade.report.UpgradeReport;
 import java.util.Map;
@@ -24,7 +23,6 @@ class RollbackContentTest {
         run.cluster.swaps.begin("2.2.3", "3.0.3");
         run.cluster.content.publish(SimulatedContent.config(CHANGED), "earlier");
         run.upgrade();
-        run.content = Optional.empty();
         run.cluster.content.imported.putAll(IMPORT);
         return run;
     }
@@ -53,7 +51,6 @@ class RollbackContentTest {
         Simulation run = singleWithImport();
         run.cluster.machines.get(0).process = Software.NONE;
         run.targetRelease = Optional.of("3.0.3");
-        run.saveBaseline(Baseline.EMPTY);
         assertThat(run.rollback().progress().differences())
                 .singleElement()
                 .asString()

@@ -271,7 +271,7 @@ final class SimulatedCluster implements ClusterClient, Platform, PlatformInspect
         }
     }
 
-    private void clientWrites() {
+    void clientWrites() {
         lastWriteMs = nowMs;
         if (hasLeader()) {
             InstanceKey key =

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Makes a {@link SimulatedCluster} follow the processes of a {@link Setup}. Servers and data
@@ -93,6 +94,17 @@ public final class SimulatedProcesses {
                 }
             }
         }
+    }
+
+    /**
+     * Adds the servers' writes that only the later records have, as {@code return-records} does.
+     */
+    public static String returnRecords(String later, String old) {
+        return old
+                + later.lines()
+                        .filter(line -> line.startsWith("write ") && !old.contains(line + "\n"))
+                        .map(line -> line + "\n")
+                        .collect(Collectors.joining());
     }
 
     private static void append(Data data, String line) throws IOException {
@@ -179,7 +191,7 @@ public final class SimulatedProcesses {
                             .orElseThrow()
                             .equals(server.data().read(DERBY)),
                     server.release() + " started on a stale Derby database");
-            cluster.acknowledged = machine.records;
+            requireLastWrite(machine, server, write -> true);
         }
         cluster.swaps.hangingRelease = hanging;
         cluster.swaps.start(machine, server.release());

@@ -79,6 +79,7 @@ final class SimulatedRestarts implements RestartClient, TrafficControl {
     private long retransmittedAtMs;
     boolean hasFilter = true;
     boolean hasInstances = true;
+    boolean losesInstancesAtAStop;
     boolean filterLocksOutDriver;
     boolean grpcIsBlocked;
     boolean dropsLoseTheirAnswers;
@@ -167,6 +168,7 @@ final class SimulatedRestarts implements RestartClient, TrafficControl {
                     nacosServers().stream().filter(other -> !other.equals(address)).toList();
             connections(address).forEach(id -> reconnect(id, others.get(0)));
         }
+        hasInstances &= !losesInstancesAtAStop;
         holdingPushes.remove(address);
         editsExpireAtMs.remove(address);
         cluster.settings.stops(address);
@@ -423,6 +425,7 @@ final class SimulatedRestarts implements RestartClient, TrafficControl {
 
     @Override
     public void register(String address, List<InstanceRecord> instances) {
+        hasInstances |= !instances.isEmpty();
         edit(address, instances);
     }
 

@@ -1,6 +1,7 @@
 package dev.catamaran.tool.upgrade;
 
 import dev.catamaran.tool.upgrade.settings.SettingsControl;
+import dev.catamaran.tool.upgrade.settings.SettingsControl.Result;
 import dev.catamaran.tool.upgrade.settings.TemporarySetting;
 import java.util.HashSet;
 import java.util.Map;

@@ -28,8 +28,8 @@ final class SimulatedSwaps implements SwapClient {
     /** The 1.x store of a cluster that serves from its 2.x store. */
     RegistryTable unused = RegistryTable.EMPTY;
 
-    /** What had been acknowledged when a home was left. */
-    RegistryTable left = RegistryTable.EMPTY;
+    /** Without that, a single server returns with only the records from before its upgrade. */
+    boolean filesHoldRecords = true;
 
     /** Its servers never open their port. */
     String hangingRelease = "";
@@ -93,6 +93,16 @@ final class SimulatedSwaps implements SwapClient {
                 }
             }
             case RETURN_DERBY -> cluster.stopped(machine);
+            case RETURN_RECORDS -> {
+                if (home != null && filesHoldRecords) {
+                    homes.put(
+                            machine.address,
+                            new Home(
+                                    home.release(),
+                                    cluster.stopped(machine).records,
+                                    home.copiedFor()));
+                }
+            }
             case START_NEW -> {
                 cluster.forbid(
                         home == null || !home.copiedFor().equals(step.to()),
@@ -101,9 +111,11 @@ final class SimulatedSwaps implements SwapClient {
             }
             case START_OLD -> {
                 if (single && home != null) {
-                    left = cluster.acknowledged;
                     machine.records = home.records();
-                    cluster.acknowledged = home.records();
+                    if (!filesHoldRecords) {
+                        cluster.acknowledged = home.records();
+                        cluster.canaries.remove(Canary.FIRST);
+                    }
                 }
                 start(
                         machine,

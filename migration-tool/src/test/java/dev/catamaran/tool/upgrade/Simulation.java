@@ -4,16 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.tool.model.Member;
-import dev.catamaran.tool.upgrade.Driver.Outcome;
-import dev.catamaran.tool.upgrade.Driver.Result;
+import dev.catamaran.tool.upgrade.driver.Admission;
+import dev.catamaran.tool.upgrade.driver.Driver;
+import dev.catamaran.tool.upgrade.driver.Driver.Outcome;
+import dev.catamaran.tool.upgrade.driver.Driver.Result;
 import dev.catamaran.tool.upgrade.file.Example;
 import dev.catamaran.tool.upgrade.file.InvalidFileException;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
 import dev.catamaran.tool.upgrade.file.UpgradeFileReader;
 import dev.catamaran.tool.upgrade.file.Way;
-import dev.catamaran.tool.upgrade.plan.Baseline;
-import dev.catamaran.tool.upgrade.plan.Content;
-import dev.catamaran.tool.upgrade.plan.Fingerprint;
 import dev.catamaran.tool.upgrade.plan.Software;
 import dev.catamaran.tool.upgrade.watch.Event;
 import java.io.IOException;
@@ -62,9 +61,7 @@ public final class Simulation implements JobStore {
     private final String operator;
     private int jobs;
     private @Nullable JobProgress saved;
-    Fingerprint fingerprint = Fingerprint.NONE;
-    Optional<Content> content = Optional.empty();
-    private Baseline baseline = Baseline.EMPTY;
+    final Map<Saved<?>, Object> files = new HashMap<>();
     private RegistryTable export = RegistryTable.EMPTY;
     private RegistryTable carried = RegistryTable.EMPTY;
 
@@ -122,12 +119,16 @@ public final class Simulation implements JobStore {
         return saved == null ? jobs + 1 : jobs;
     }
 
+    JobProgress progress() {
+        return saved;
+    }
+
     boolean hasUnfinishedJob() {
         return saved != null;
     }
 
     boolean isUndoing() {
-        return saved != null && saved.mark(Undo.CAUSE).isPresent();
+        return saved != null && saved.has(Mark.UNDOING);
     }
 
     public Observer observer() {
@@ -194,6 +195,7 @@ public final class Simulation implements JobStore {
         }
         if (saved == null || takeOver) {
             jobs++;
+            files.clear();
         }
         Driver.Options options =
                 new Driver.Options(
@@ -281,16 +283,6 @@ public final class Simulation implements JobStore {
     }
 
     @Override
-    public void saveBaseline(Baseline taken) {
-        baseline = taken;
-    }
-
-    @Override
-    public Baseline baseline() {
-        return baseline;
-    }
-
-    @Override
     public void saveExport(RegistryTable records, String source) {
         export = records;
     }
@@ -301,28 +293,18 @@ public final class Simulation implements JobStore {
     }
 
     @Override
-    public void saveFingerprint(Fingerprint taken) {
-        fingerprint = taken;
-    }
-
-    @Override
-    public Fingerprint fingerprint() {
-        return fingerprint;
-    }
-
-    @Override
     public void append(Event event) {
         timeline.add(event);
     }
 
     @Override
-    public void saveContent(Content read) {
-        content = Optional.of(read);
+    public <T> void save(Saved<T> what, T value) {
+        files.put(what, value);
     }
 
     @Override
-    public Optional<Content> content() {
-        return content;
+    public <T> Optional<T> read(Saved<T> what) {
+        return Optional.ofNullable(what.type().cast(files.get(what)));
     }
 
     @Override

@@ -9,9 +9,8 @@ import dev.catamaran.registry.records.ServiceEntry;
 import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.registry.records.ServiceRecord;
 import dev.catamaran.tool.model.config.ContentKey;
-import dev.catamaran.tool.upgrade.Driver.Outcome;
-import dev.catamaran.tool.upgrade.Driver.Result;
-import dev.catamaran.tool.upgrade.plan.Baseline;
+import dev.catamaran.tool.upgrade.driver.Driver.Outcome;
+import dev.catamaran.tool.upgrade.driver.Driver.Result;
 import dev.catamaran.tool.upgrade.plan.Client;
 import dev.catamaran.tool.upgrade.plan.RecordChanges;
 import dev.catamaran.tool.upgrade.plan.Software;
@@ -139,26 +138,6 @@ class SwapTest {
                     .anyMatch(step -> step.summary().contains("no server answered for"));
         }
         assertThat(change).isGreaterThan(20);
-    }
-
-    @Test
-    void aSingleServerReturnsWithTheLaterWritesAfterAKillAtAnyChange() {
-        boolean killed = true;
-        for (int change = 0; killed; change++) {
-            Simulation simulation = single(change);
-            simulation.upgrade();
-            simulation.cluster.advance(30_000);
-            RegistryTable written = simulation.cluster.acknowledged;
-            List<Result> results = new ArrayList<>();
-            killed = simulation.isKilledAt(change, () -> results.add(simulation.rollback()));
-            assertEnds(
-                    simulation,
-                    killed ? simulation.rollback() : results.get(0),
-                    Outcome.ROLLED_BACK,
-                    "1.4.2",
-                    "change " + change);
-            assertHolds(simulation, written, "change " + change);
-        }
     }
 
     @Test
@@ -346,8 +325,6 @@ class SwapTest {
         run.upgrade();
         run.cluster.machines.get(0).process = Software.NONE;
         run.targetRelease = Optional.of("2.5.1");
-        // the rollback is a new job, with a folder of its own
-        run.saveBaseline(Baseline.EMPTY);
         assertThat(run.rollback().outcome()).isEqualTo(Outcome.ROLLED_BACK);
         assertThat(run.cluster.machines.get(0).process).isEqualTo(Software.NACOS_1);
     }
@@ -403,20 +380,14 @@ class SwapTest {
     }
 
     @Test
-    void anInstanceThatIsNeverListedDoesNotCountAsRestored() throws Exception {
+    void anInstanceThatIsNeverListedAgainIsAWarning() {
         Simulation simulation = single(1);
-        Observer real = simulation.observer();
-        List<String> log = new ArrayList<>();
         simulation.cluster.restarts.offline = false;
 
-        Set<String> restored =
-                new EphemeralSnapshot(simulation.cluster.restarts.registered())
-                        .restore(
-                                new Observer(real.file(), real.cluster(), real.ticker(), log::add),
-                                simulation.cluster.leader.address);
+        simulation.upgrade();
 
-        assertThat(restored).isEmpty();
-        assertThat(log).anyMatch(line -> line.contains("consumers may miss instances"));
+        assertThat(simulation.output)
+                .anyMatch(line -> line.contains("consumers may miss instances"));
     }
 
     @Test

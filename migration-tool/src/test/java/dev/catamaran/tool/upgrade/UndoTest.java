@@ -3,9 +3,9 @@ package dev.catamaran.tool.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.catamaran.judgement.Phase;
-import dev.catamaran.tool.upgrade.Driver.Outcome;
-import dev.catamaran.tool.upgrade.Driver.Result;
 import dev.catamaran.tool.upgrade.SimulatedCluster.Machine;
+import dev.catamaran.tool.upgrade.driver.Driver.Outcome;
+import dev.catamaran.tool.upgrade.driver.Driver.Result;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import dev.catamaran.tool.upgrade.plan.Software;
 import dev.catamaran.tool.upgrade.watch.Event;

@@ -84,7 +84,9 @@ final class Judge {
         violations.addAll(
                 missed(
                         period == Period.SINGLE
-                                ? new Figures(figures.all(Kind.CONSUMER_SAMPLE), figures.steadyInstances())
+                                ? new Figures(
+                                        figures.all(Kind.CONSUMER_SAMPLE),
+                                        figures.steadyInstances())
                                 : figures,
                         period.missedPer100));
         if (period == Period.STAGED) {

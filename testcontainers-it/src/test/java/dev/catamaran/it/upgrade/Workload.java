@@ -83,6 +83,7 @@ final class Workload {
 
     static final String CONFIG = "application.yaml";
     private static final Duration CHANGE_PAUSE = Duration.ofSeconds(5);
+
     /** Of each protocol, so that a small registry gets a persistent write every 100 ms. */
     private static final long SMALL_WRITE_PAUSE_MS = 200;
 
@@ -335,7 +336,9 @@ final class Workload {
                         (service, list) -> heard(Observation.GRPC, service, list));
         List<NacosClient> clients = List.of(grpc.newClient(), grpc.newClient(), grpc.newClient());
         deploy(background, Observation.GRPC, clients);
-        background.repeat(small ? writePause : Duration.ofSeconds(2), () -> writePersistentBy(clients.get(0)));
+        background.repeat(
+                small ? writePause : Duration.ofSeconds(2),
+                () -> writePersistentBy(clients.get(0)));
         if (heavy) {
             heavyLoad.addGrpc(grpc.newClient());
         }

@@ -1,7 +1,7 @@
 package dev.catamaran.tool.command.upgrade;
 
 import dev.catamaran.tool.upgrade.StepFailedException;
-import dev.catamaran.tool.upgrade.UpgradeCheck;
+import dev.catamaran.tool.upgrade.driver.UpgradeCheck;
 import dev.catamaran.tool.upgrade.kubernetes.JobLauncher;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
 import dev.catamaran.tool.upgrade.plan.Finding;

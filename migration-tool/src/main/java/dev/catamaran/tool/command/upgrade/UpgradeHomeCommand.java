@@ -9,6 +9,7 @@ import dev.catamaran.tool.model.Refusal;
 import dev.catamaran.tool.records.ExportFile;
 import dev.catamaran.tool.records.RecordSet;
 import dev.catamaran.tool.upgrade.home.DataCopy;
+import dev.catamaran.tool.upgrade.home.RecordReturn;
 import dev.catamaran.tool.upgrade.home.StoppedHome;
 import java.io.BufferedOutputStream;
 import java.io.FileDescriptor;
@@ -46,6 +47,7 @@ import picocli.CommandLine.Spec;
             "set-aside         keeps a container's data, and leaves a copy in its place",
             "put-back          returns the data that set-aside has kept",
             "return-derby      gives the old data the Derby database of the later release",
+            "return-records    gives the old data the persistent records of the later release",
             "for-nacos1        moves Catamaran's state and the raft logs aside",
             "pack              writes the 1.x records to standard output",
             "unpack            replaces them with those from standard input"
@@ -71,6 +73,7 @@ final class UpgradeHomeCommand implements Callable<Integer> {
                     "set-aside",
                     "put-back",
                     "return-derby",
+                    "return-records",
                     "for-nacos1",
                     "pack",
                     "unpack");
@@ -99,8 +102,8 @@ final class UpgradeHomeCommand implements Callable<Integer> {
             names = "--nacos",
             paramLabel = "DIR",
             description =
-                    "With for-nacos2, back-from-nacos2, for-release, edit-settings and"
-                            + " return-derby: the unpacked Nacos.")
+                    "With for-nacos2, back-from-nacos2, for-release, edit-settings,"
+                            + " return-derby and return-records: the unpacked Nacos.")
     private @Nullable Path nacos;
 
     @Option(
@@ -116,7 +119,8 @@ final class UpgradeHomeCommand implements Callable<Integer> {
             names = "--release",
             paramLabel = "VERSION",
             description =
-                    "With set-aside, put-back, and return-derby in a container: the later release.")
+                    "With set-aside, put-back, and the two returns within one home: the later"
+                            + " release.")
     private String release = "";
 
     @Option(names = "--json", description = "Print the outcome as JSON; not with pack.")
@@ -176,12 +180,12 @@ final class UpgradeHomeCommand implements Callable<Integer> {
                             UpgradeHomeCommand::exportOnInput,
                             System.getenv());
         }
-        if (action.equals("return-derby") && nacos != null) {
+        if (action.startsWith("return-") && nacos != null) {
             StoppedHome.at(home);
             StoppedHome.at(nacos);
-            return DataCopy.returnDerby(nacos.resolve("data"), home.resolve("data"));
+            return giveBack(nacos.resolve("data"), home.resolve("data"));
         }
-        if (List.of("set-aside", "put-back", "return-derby").contains(action)) {
+        if (List.of("set-aside", "put-back", "return-derby", "return-records").contains(action)) {
             return changeInPlace();
         }
         if (action.equals("back-from-nacos2")) {
@@ -206,8 +210,8 @@ final class UpgradeHomeCommand implements Callable<Integer> {
         }
         StoppedHome.at(home);
         Path data = home.resolve("data");
-        if (action.equals("return-derby")) {
-            return DataCopy.returnDerby(data, DataCopy.kept(data, release));
+        if (action.startsWith("return-")) {
+            return giveBack(data, DataCopy.kept(data, release));
         }
         return action.equals("put-back")
                 ? DataCopy.back(data, release)
@@ -215,6 +219,12 @@ final class UpgradeHomeCommand implements Callable<Integer> {
                                 Member.parse(address).stream().mapToInt(Member::port).findAny(),
                                 UpgradeHomeCommand::exportOnInput)
                         .inPlace(data, release);
+    }
+
+    private String giveBack(Path later, Path old) throws IOException {
+        return action.equals("return-derby")
+                ? DataCopy.returnDerby(later, old)
+                : RecordReturn.run(later, old);
     }
 
     /** The files of Nacos 1.3.1 and 1.3.2 lack the records. */

@@ -9,10 +9,10 @@ import dev.catamaran.tool.live.Credentials;
 import dev.catamaran.tool.members.LaunchSpec;
 import dev.catamaran.tool.members.PortAllocator;
 import dev.catamaran.tool.model.Refusal;
-import dev.catamaran.tool.upgrade.Driver;
 import dev.catamaran.tool.upgrade.Observer;
 import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.Ticker;
+import dev.catamaran.tool.upgrade.driver.Driver;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.live.HttpCluster;
 import dev.catamaran.tool.upgrade.live.UpgradeJob;
@@ -118,7 +118,7 @@ public final class UpgradeRehearsal {
                             "rehearsal",
                             Worker.here().host(),
                             Set.of(),
-                            step -> false));
+                            step -> false, false));
         }
     }
 

@@ -30,6 +30,7 @@ public enum CommandName {
     START_NEW(Target.NODE, Need.BUILT_IN),
     STOP_NEW(Target.NODE, Need.BUILT_IN),
     RETURN_DERBY(Target.NODE, Need.BUILT_IN),
+    RETURN_RECORDS(Target.NODE, Need.BUILT_IN),
     START_OLD(Target.NODE, Need.BUILT_IN),
     STOP_SAME(Target.NODE, Need.BUILT_IN),
     START_SAME(Target.NODE, Need.BUILT_IN),

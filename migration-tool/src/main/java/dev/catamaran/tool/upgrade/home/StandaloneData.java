@@ -17,6 +17,7 @@ import dev.catamaran.registry.v2.SnapshotBodies;
 import dev.catamaran.tool.companion.SuccessorSettings;
 import dev.catamaran.tool.derby.DerbyColumns;
 import dev.catamaran.tool.home.HomeFinding;
+import dev.catamaran.tool.home.HomeInspection;
 import dev.catamaran.tool.home.HomeInspector;
 import dev.catamaran.tool.home.HomeRecords;
 import dev.catamaran.tool.home.StackRecords;
@@ -54,38 +55,11 @@ public final class StandaloneData {
             DataCopy.tree(derby, data.resolve(DataCopy.DERBY));
             DerbyColumns.add(data.resolve(DataCopy.DERBY));
         }
-        Optional<HomeRecords> stored = inspect(old);
+        Optional<HomeRecords> stored = inspect(old).map(HomeInspection::records);
         RecordSet records = records(stored, served);
-        List<V2Service> services = new ArrayList<>();
-        for (ServiceEntry entry : records.table().entries().values()) {
-            Converted<V2Service> converted = Conversion.toV2(entry);
-            for (Loss loss : converted.losses().blocking()) {
-                throw new Refusal(
-                        "Nacos 2.x cannot hold %s: %s. %s"
-                                .formatted(loss.key(), loss.what(), loss.advice()));
-            }
-            converted.value().ifPresent(services::add);
-        }
-        List<InstanceRecord> instances =
-                services.stream().flatMap(one -> one.instances().values().stream()).toList();
-        long now = System.currentTimeMillis();
-        Groups groups =
-                new Groups(
-                        data.resolve(GroupFolder.RAFT),
-                        SuccessorSettings.STANDALONE_IP + ":" + (port - Member.RAFT_OFFSET));
-        groups.write(
-                GroupPayloads.INSTANCES,
-                SnapshotArchive.INSTANCES,
-                SnapshotBodies.encodeInstances(instances));
-        groups.write(
-                GroupPayloads.SERVICE_METADATA,
-                SnapshotArchive.SERVICE_METADATA,
-                SnapshotBodies.encodeServices(
-                        services.stream().map(V2Service::entry).toList(), now));
-        groups.write(
-                GroupPayloads.INSTANCE_METADATA,
-                SnapshotArchive.INSTANCE_METADATA,
-                SnapshotBodies.encodeOverrides(records.overrides().values(), now));
+        Path raft = data.resolve(GroupFolder.RAFT);
+        String voter = SuccessorSettings.STANDALONE_IP + ":" + (port - Member.RAFT_OFFSET);
+        int instances = writeGroups(records, raft, voter);
         Optional<String> switches =
                 stored.flatMap(
                         home ->
@@ -93,19 +67,27 @@ public final class StandaloneData {
                                         .flatMap(StackRecords::switches)
                                         .or(() -> home.jraft().flatMap(StackRecords::switches)));
         if (switches.isPresent()) {
-            groups.writeSwitches(switches.get());
+            byte[] datum =
+                    new LegacyDatum(LegacyKey.SWITCH_KEY, 0, switches.get())
+                            .encode()
+                            .getBytes(UTF_8);
+            FirstSnapshot.write(
+                    new GroupFolder(raft.resolve(BatchRequests.GROUP)),
+                    voter,
+                    SnapshotArchive.KEY_VALUES,
+                    SnapshotArchive.KEY_VALUES.packFiles(Map.of(LegacyKey.SWITCH_KEY, datum)));
         }
-        return instances.size();
+        return instances;
     }
 
     /** Supplies the records that the old server showed before its stop. */
     @FunctionalInterface
     public interface Served {
-        RecordSet read() throws IOException;
+        RecordSet read() throws IOException, Refusal;
     }
 
     /** Empty for a server that has never stored a record. */
-    private static Optional<HomeRecords> inspect(Path old) throws IOException {
+    static Optional<HomeInspection> inspect(Path old) throws IOException {
         if (!Files.isDirectory(old.resolve("naming"))
                 && !Files.isDirectory(old.resolve("protocol"))) {
             return Optional.empty();
@@ -115,11 +97,11 @@ public final class StandaloneData {
             if (answer instanceof HomeInspector.Answer.NoHome none) {
                 throw new IOException(none.finding().where() + ": " + none.finding().what());
             }
-            return Optional.of(((HomeInspector.Answer.Inspected) answer).inspection().records());
+            return Optional.of(((HomeInspector.Answer.Inspected) answer).inspection());
         }
     }
 
-    private static RecordSet records(Optional<HomeRecords> stored, Served served)
+    static RecordSet records(Optional<HomeRecords> stored, Served served)
             throws IOException, Refusal {
         if (stored.isEmpty()) {
             return RecordSet.EMPTY;
@@ -139,18 +121,46 @@ public final class StandaloneData {
         return stack.map(StackRecords::records).orElse(RecordSet.EMPTY);
     }
 
-    private record Groups(Path raft, String voter) {
-        void write(String group, SnapshotArchive kind, byte[] body) throws IOException {
-            FirstSnapshot.write(new GroupFolder(raft.resolve(group)), voter, kind, kind.pack(body));
+    /** Writes the three raft groups of the 2.x store, and returns the number of instances. */
+    static int writeGroups(RecordSet records, Path raft, String voter) throws IOException, Refusal {
+        List<V2Service> services = new ArrayList<>();
+        for (ServiceEntry entry : records.table().entries().values()) {
+            require(Conversion.toV2(entry), "Nacos 2.x").ifPresent(services::add);
         }
+        List<InstanceRecord> instances =
+                services.stream().flatMap(one -> one.instances().values().stream()).toList();
+        long now = System.currentTimeMillis();
+        write(
+                raft.resolve(GroupPayloads.INSTANCES),
+                voter,
+                SnapshotArchive.INSTANCES,
+                SnapshotBodies.encodeInstances(instances));
+        write(
+                raft.resolve(GroupPayloads.SERVICE_METADATA),
+                voter,
+                SnapshotArchive.SERVICE_METADATA,
+                SnapshotBodies.encodeServices(
+                        services.stream().map(V2Service::entry).toList(), now));
+        write(
+                raft.resolve(GroupPayloads.INSTANCE_METADATA),
+                voter,
+                SnapshotArchive.INSTANCE_METADATA,
+                SnapshotBodies.encodeOverrides(records.overrides().values(), now));
+        return instances.size();
+    }
 
-        void writeSwitches(String json) throws IOException {
-            byte[] datum = new LegacyDatum(LegacyKey.SWITCH_KEY, 0, json).encode().getBytes(UTF_8);
-            FirstSnapshot.write(
-                    new GroupFolder(raft.resolve(BatchRequests.GROUP)),
-                    voter,
-                    SnapshotArchive.KEY_VALUES,
-                    SnapshotArchive.KEY_VALUES.packFiles(Map.of(LegacyKey.SWITCH_KEY, datum)));
+    private static void write(Path group, String voter, SnapshotArchive kind, byte[] body)
+            throws IOException {
+        FirstSnapshot.write(new GroupFolder(group), voter, kind, kind.pack(body));
+    }
+
+    /** The result of a conversion that loses nothing that matters. */
+    static <T> Optional<T> require(Converted<T> converted, String target) throws Refusal {
+        for (Loss loss : converted.losses().blocking()) {
+            throw new Refusal(
+                    "%s cannot hold %s: %s. %s"
+                            .formatted(target, loss.key(), loss.what(), loss.advice()));
         }
+        return converted.value();
     }
 }

@@ -155,7 +155,13 @@ public final class HostsPlatform implements ServerControl {
     }
 
     @Override
-    public void checkNode(Request request) throws StepFailedException, InterruptedException {
+    public void checkNode(Request request)
+            throws IOException, StepFailedException, InterruptedException {
+        RemoteHost node = at(request.address());
+        if (node.isStandalone()) {
+            // a rollback has no check, and an earlier Catamaran may have made the upgrade
+            node.installCatamaran(Facts.parse(node.ask("catamaran-stamp").out()), context.log());
+        }
         act(request, "catamaran", "--version");
     }
 
@@ -238,7 +244,9 @@ public final class HostsPlatform implements ServerControl {
         Hosts.Host host = at(request.address()).host();
         boolean hasTwoHomes =
                 change == DataChange.BACK_FROM_NACOS2
-                        || (change == DataChange.RETURN_DERBY && !hosts.inPlace());
+                        || ((change == DataChange.RETURN_DERBY
+                                        || change == DataChange.RETURN_RECORDS)
+                                && !hosts.inPlace());
         List<String> verb =
                 change.verb(host.home(), hasTwoHomes ? List.of("--nacos", host.nacos2()) : options);
         if (hosts.inPlace()) {

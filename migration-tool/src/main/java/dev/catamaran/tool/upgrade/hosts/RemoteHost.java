@@ -100,15 +100,11 @@ record RemoteHost(ProgramRunner programs, Ssh ssh, UpgradeFile file, Host host) 
             Bundle java = Bundle.ofJava();
             copy("java", java.stamp(), java::writeTar, log, host.java());
         }
-        Bundle catamaran = Bundle.ofCatamaran();
-        String stamp = catamaran.stamp();
         boolean companionRuns = facts.is("runs-catamaran-companion");
-        if (!stamp.equals(facts.text("stamp-catamaran"))
-                && !facts.is("runs-catamaran")
-                && !companionRuns) {
-            copy("catamaran", stamp, catamaran::writeTar, log, host.dir() + "/catamaran");
+        if (!facts.is("runs-catamaran") && !companionRuns) {
+            installCatamaran(facts, log);
         }
-        stamp = stamp(nacos2Archive);
+        String stamp = stamp(nacos2Archive);
         if (!stamp.equals(facts.text("stamp-nacos2"))
                 && !facts.is("nacos2-data")
                 && !companionRuns) {
@@ -116,7 +112,16 @@ record RemoteHost(ProgramRunner programs, Ssh ssh, UpgradeFile file, Host host) 
         }
     }
 
-    /** The same for a release that a roll passes. */
+    void installCatamaran(Facts facts, Consumer<String> log)
+            throws IOException, InterruptedException {
+        Bundle catamaran = Bundle.ofCatamaran();
+        String stamp = catamaran.stamp();
+        if (!stamp.equals(facts.text("stamp-catamaran"))) {
+            copy("catamaran", stamp, catamaran::writeTar, log, host.dir() + "/catamaran");
+        }
+    }
+
+    /** Copies a release that a roll passes, unless the node has it. */
     void installHop(Facts facts, String release, Path archive, Consumer<String> log)
             throws IOException, InterruptedException {
         String stamp = stamp(archive);

@@ -11,9 +11,7 @@ import dev.catamaran.tool.records.RecordSet;
 import dev.catamaran.tool.upgrade.JobProgress;
 import dev.catamaran.tool.upgrade.JobProgress.StepResult;
 import dev.catamaran.tool.upgrade.JobStore;
-import dev.catamaran.tool.upgrade.plan.Baseline;
-import dev.catamaran.tool.upgrade.plan.Content;
-import dev.catamaran.tool.upgrade.plan.Fingerprint;
+import dev.catamaran.tool.upgrade.Saved;
 import dev.catamaran.tool.upgrade.process.CommandProcess;
 import dev.catamaran.tool.upgrade.watch.Event;
 import java.io.FileOutputStream;
@@ -54,10 +52,7 @@ record JournalStore(
     private static final JsonMapper JSON = JsonMapper.shared();
 
     private static final String PROGRESS = "progress.json";
-    private static final String BASELINE = "baseline.json";
     private static final String EXPORT = "before.jsonl";
-    private static final String FINGERPRINT = "fingerprint.json";
-    private static final String CONTENT = "content.json";
     private static final String TIMELINE = "timeline.jsonl";
 
     /** Counts the saves of a job, which tells the newer of two copies. */
@@ -136,43 +131,20 @@ record JournalStore(
     }
 
     @Override
-    public void saveBaseline(Baseline baseline) throws IOException {
-        DurableFiles.replace(folder.resolve(BASELINE), JSON.writeValueAsBytes(baseline));
+    public <T> void save(Saved<T> what, T value) throws IOException {
+        DurableFiles.replace(folder.resolve(what.file()), JSON.writeValueAsBytes(value));
     }
 
     @Override
-    public Baseline baseline() throws IOException {
-        return read(folder.resolve(BASELINE), Baseline.class).orElse(Baseline.EMPTY);
-    }
-
-    private static <T> Optional<T> read(Path file, Class<T> type) throws IOException {
+    public <T> Optional<T> read(Saved<T> what) throws IOException {
+        Path file = folder.resolve(what.file());
         try {
-            return Optional.of(JSON.readValue(Files.readAllBytes(file), type));
+            return Optional.of(JSON.readValue(Files.readAllBytes(file), what.type()));
         } catch (NoSuchFileException e) {
             return Optional.empty();
         } catch (JacksonException e) {
             throw new IOException(file + " is damaged. Go on with --take-over", e);
         }
-    }
-
-    @Override
-    public void saveContent(Content content) throws IOException {
-        DurableFiles.replace(folder.resolve(CONTENT), JSON.writeValueAsBytes(content));
-    }
-
-    @Override
-    public Optional<Content> content() throws IOException {
-        return read(folder.resolve(CONTENT), Content.class);
-    }
-
-    @Override
-    public void saveFingerprint(Fingerprint fingerprint) throws IOException {
-        DurableFiles.replace(folder.resolve(FINGERPRINT), JSON.writeValueAsBytes(fingerprint));
-    }
-
-    @Override
-    public Fingerprint fingerprint() throws IOException {
-        return read(folder.resolve(FINGERPRINT), Fingerprint.class).orElse(Fingerprint.NONE);
     }
 
     @Override

@@ -1,15 +1,14 @@
 package dev.catamaran.tool.upgrade.plan;
 
-import dev.catamaran.tool.upgrade.file.UpgradeFile.AllowedMissing;
-import java.math.BigDecimal;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The instances that every node showed before a step. */
 public record Baseline(Set<String> ephemeral, Set<String> persistent, Edits edits) {
@@ -45,18 +44,8 @@ public record Baseline(Set<String> ephemeral, Set<String> persistent, Edits edit
         return Duration.ofSeconds(15).plusMillis(5L * persistent.size());
     }
 
-    /** The part of this baseline that no node shows any more, not even as offline. */
-    public Baseline missingFrom(Collection<Inventory> nodes) {
-        Set<String> missingEphemeral = new HashSet<>(ephemeral);
-        Set<String> missingPersistent = new HashSet<>(persistent);
-        for (Inventory node : nodes) {
-            missingEphemeral.removeAll(node.ephemeral());
-            node.registered().stream()
-                    .filter(instance -> !instance.enabled())
-                    .forEach(instance -> missingEphemeral.remove(instance.key().toString()));
-            missingPersistent.removeAll(node.persistent());
-        }
-        return new Baseline(missingEphemeral, missingPersistent, Edits.NONE);
+    Set<String> all() {
+        return Stream.concat(ephemeral.stream(), persistent.stream()).collect(Collectors.toSet());
     }
 
     /** This baseline without the instances of another. */
@@ -66,39 +55,6 @@ public record Baseline(Set<String> ephemeral, Set<String> persistent, Edits edit
         keptEphemeral.removeAll(other.ephemeral);
         keptPersistent.removeAll(other.persistent);
         return new Baseline(keptEphemeral, keptPersistent, edits);
-    }
-
-    /**
-     * Why too much is missing. From outside, an application that ended looks like an instance that
-     * was lost, so the operator says how much is normal.
-     */
-    public List<String> excess(Baseline missing, AllowedMissing allowed) {
-        List<String> problems = new ArrayList<>();
-        addExcess(problems, "ephemeral", missing.ephemeral, ephemeral.size(), allowed.ephemeral());
-        addExcess(
-                problems,
-                "persistent",
-                missing.persistent,
-                persistent.size(),
-                allowed.persistent());
-        return problems;
-    }
-
-    private static void addExcess(
-            List<String> problems, String kind, Set<String> missing, int before, double percent) {
-        if (missing.size() * 100.0 > before * percent) {
-            problems.add(
-                    ("%d of %d %s instances are missing, and allow-missing is %s%%: %s. If their"
-                                    + " applications ended them, go on with --accept-missing")
-                            .formatted(
-                                    missing.size(),
-                                    before,
-                                    kind,
-                                    BigDecimal.valueOf(percent)
-                                            .stripTrailingZeros()
-                                            .toPlainString(),
-                                    some(missing)));
-        }
     }
 
     /** The first few of these items, for a message. */

@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -27,6 +28,8 @@ public record Inventory(
         Set<String> overLimits,
         List<InstanceRecord> registered) {
 
+    private static final Pattern INSTANCE_KEY = Pattern.compile("(?s)(.+)/[^/]*:-?\\d{1,9}#.*");
+
     /** The instances of both kinds. */
     public Stream<InstanceRecord> instances() {
         return Stream.concat(
@@ -44,7 +47,11 @@ public record Inventory(
 
     /** The service of an instance, given the text of its key. */
     static ServiceKey serviceOf(String instance) {
-        return ServiceKey.parse(instance.replaceFirst("(?s)(.+)/[^/]*:-?\\d{1,9}#.*", "$1"));
+        return ServiceKey.parse(serviceTextOf(instance));
+    }
+
+    static String serviceTextOf(String instance) {
+        return INSTANCE_KEY.matcher(instance).replaceFirst("$1");
     }
 
     /** The part that belongs to these services. */

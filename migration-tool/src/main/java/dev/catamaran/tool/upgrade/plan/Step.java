@@ -64,9 +64,7 @@ public record Step(Kind kind, int number, String from, String to) {
         REBALANCE("even out the clients' gRPC connections"),
         REPLACE("stop Nacos %1$s, convert a copy of its data, and start %2$s"),
         ROLL_BACK("roll back: put Nacos %1$s back on one node"),
-        RETURN(
-                "roll back: start the old server on its home, with what %2$s has stored; persistent"
-                        + " writes of the last seconds stay behind"),
+        RETURN("roll back: stop Nacos %2$s, and start the old server with what that has stored"),
         RESTART("restart a server, the leader last");
 
         private final String title;
@@ -114,7 +112,8 @@ public record Step(Kind kind, int number, String from, String to) {
     }
 
     /**
-     * Whether it cannot be taken back, or leaves writes behind, so that the operator must agree.
+     * Whether it cannot be taken back, or stops the only server again, so that the operator must
+     * agree.
      */
     public boolean needsConsent() {
         return kind == Kind.DOUBLE_WRITE || kind == Kind.LAST_ROLL || kind == Kind.RETURN;

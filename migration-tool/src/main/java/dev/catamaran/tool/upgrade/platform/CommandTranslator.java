@@ -115,6 +115,7 @@ public final class CommandTranslator implements Platform {
             case PREPARE_NACOS1 -> change(request, DataChange.FOR_NACOS1);
             case PREPARE_NEW -> change(request, DataChange.SET_ASIDE);
             case RETURN_DERBY -> change(request, DataChange.RETURN_DERBY);
+            case RETURN_RECORDS -> change(request, DataChange.RETURN_RECORDS);
             case START_COMPANION -> start(request, ServerRole.COMPANION);
             case START_NACOS1 -> start(request, ServerRole.NACOS1);
             case START_CATAMARAN -> start(request, ServerRole.MEMBER);

@@ -22,6 +22,8 @@ public enum DataChange {
     SET_ASIDE,
     /** Gives the old release a copy of the target's Derby database, with the newer configs. */
     RETURN_DERBY,
+    /** Writes the persistent records of a single server's target into the old release's data. */
+    RETURN_RECORDS,
     /** Restores the data that {@link #SET_ASIDE} saved, and moves the target's data away. */
     PUT_BACK;
 

@@ -1,14 +1,14 @@
 package dev.catamaran.tool.upgrade.report;
 
-import dev.catamaran.tool.upgrade.Driver;
 import dev.catamaran.tool.upgrade.JobProgress;
+import dev.catamaran.tool.upgrade.Mark;
+import dev.catamaran.tool.upgrade.driver.Driver;
 import dev.catamaran.tool.upgrade.watch.Event;
 import dev.catamaran.tool.upgrade.watch.Impact;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -26,7 +26,8 @@ final class RunSummary {
 
     static List<String> lines(Driver.Result result, List<Event> events) {
         List<JobProgress.StepResult> done = result.progress().done();
-        if (done.isEmpty()) {
+        if ((done.isEmpty() && result.progress().failures().isEmpty())
+                || result.outcome() == Driver.Outcome.REFUSED) {
             return List.of();
         }
         List<String> compared =
@@ -51,7 +52,9 @@ final class RunSummary {
                                                 ? "nothing yet"
                                                 : compared.get(compared.size() - 1))
                                         + ".",
-                                "Clients:   " + clients(done, events),
+                                "Outage:    " + outage(result.progress()) + ".",
+                                "Gaps:      " + gaps(events),
+                                "Missing:   " + missing(events) + ".",
                                 "Next:      " + next(result.outcome())));
         if (result.outcome() != Driver.Outcome.UPGRADED) {
             lines.addAll(
@@ -63,35 +66,50 @@ final class RunSummary {
         return lines;
     }
 
-    private static String clients(List<JobProgress.StepResult> done, List<Event> events) {
+    /** The planned time without any server, or else the longest that writes were held up. */
+    private static String outage(JobProgress job) {
         Map<String, Integer> longest = new TreeMap<>();
-        done.stream()
+        Stream.concat(job.done().stream(), job.failures().stream())
                 .flatMap(step -> GAP.matcher(step.summary()).results())
                 .forEach(
                         gap ->
                                 longest.merge(
                                         gap.group(1), Integer.parseInt(gap.group(2)), Math::max));
         if (longest.containsKey(OUTAGE)) {
-            longest.keySet().retainAll(Set.of(OUTAGE));
+            return "%s %d s, during the planned restart".formatted(OUTAGE, longest.get(OUTAGE));
         }
-        boolean harmed = events.stream().anyMatch(event -> event.kind() == Event.Kind.HARM);
+        return longest.isEmpty()
+                ? job.has(Mark.STOPPED_AT) ? "no server has served since the planned stop" : "none"
+                : longest.entrySet().stream()
+                        .map(gap -> gap.getKey() + " " + gap.getValue() + " s")
+                        .collect(Collectors.joining("; ", "none. At worst, ", ""));
+    }
+
+    /** What the watcher saw at servers that admitted clients. A consumer may have seen less. */
+    private static String gaps(List<Event> events) {
         List<Impact> impacts =
                 events.stream().flatMap(event -> Stream.ofNullable(event.impact())).toList();
         int failed = impacts.stream().mapToInt(Impact::failedProbes).sum();
-        return "%s, and %s of the driver's probes failed%s.%s"
-                        .formatted(
-                                missed(impacts),
-                                failed == 0 ? "none" : failed,
-                                failed == 0 && !longest.isEmpty() ? " at a server in service" : "",
-                                harmed ? " The driver saw harm." : "")
-                + (longest.isEmpty()
-                        ? ""
-                        : longest.entrySet().stream()
-                                .map(gap -> gap.getKey() + " " + gap.getValue() + " s")
-                                .collect(Collectors.joining("; ", " At worst, ", ".")));
+        boolean harmed = events.stream().anyMatch(event -> event.kind() == Event.Kind.HARM);
+        return "servers in service lacked %s, and %s of the driver's probes failed there.%s"
+                .formatted(
+                        lacked(impacts),
+                        failed == 0 ? "none" : failed,
+                        harmed ? " The driver saw harm." : "");
     }
 
-    private static String missed(List<Impact> impacts) {
+    private static String missing(List<Event> events) {
+        return events.stream()
+                .filter(event -> event.kind() == Event.Kind.MISSING)
+                .map(
+                        event ->
+                                event.text().isEmpty()
+                                        ? "every instance is back, or was redeployed"
+                                        : event.text())
+                .reduce("no gate has compared the instances yet", (earlier, later) -> later);
+    }
+
+    private static String lacked(List<Impact> impacts) {
         long instances =
                 impacts.stream()
                         .flatMap(one -> one.missedMs().keySet().stream())
@@ -102,8 +120,8 @@ final class RunSummary {
                         .flatMap(one -> one.missedMs().values().stream())
                         .collect(Collectors.summarizingLong(Long::longValue));
         return instances == 0
-                ? "consumers missed no instance"
-                : "consumers missed %d instance%s for up to %d s (%d instance-seconds)"
+                ? "no instance"
+                : "%d instance%s for up to %d s (%d instance-seconds)"
                         .formatted(
                                 instances,
                                 instances == 1 ? "" : "s",

@@ -4,9 +4,9 @@ import static dev.catamaran.tool.model.Html.escape;
 import static java.util.stream.Collectors.joining;
 
 import dev.catamaran.tool.upgrade.Canary;
-import dev.catamaran.tool.upgrade.Driver;
 import dev.catamaran.tool.upgrade.JobProgress;
 import dev.catamaran.tool.upgrade.JobProgress.StepResult;
+import dev.catamaran.tool.upgrade.driver.Driver;
 import dev.catamaran.tool.upgrade.plan.Step;
 import dev.catamaran.tool.upgrade.watch.Event;
 import java.time.Duration;
@@ -240,9 +240,7 @@ public record UpgradeReport(
                             failure.summary()));
         }
         for (Event event : events) {
-            if (event.kind() != Event.Kind.SAMPLE
-                    && event.impact() == null
-                    && event.kind() != Event.Kind.EXPOSURE) {
+            if (!event.text().isEmpty() && event.kind() != Event.Kind.EXPOSURE) {
                 String kind = event.kind().name().toLowerCase(Locale.ROOT);
                 rows.add(new Row(event.atMs(), kind, kind, "", "", event.text()));
             }

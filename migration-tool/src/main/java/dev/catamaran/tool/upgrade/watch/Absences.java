@@ -11,9 +11,10 @@ import java.util.Set;
  * @param sinceMs when each was first missed
  * @param returned those that the latest reading lists again, with their milliseconds away
  */
-public record Absences(Set<String> live, Map<String, Long> sinceMs, Map<String, Long> returned) {
+public record Absences(
+        long atMs, Set<String> live, Map<String, Long> sinceMs, Map<String, Long> returned) {
 
-    public static final Absences NONE = new Absences(Set.of(), Map.of(), Map.of());
+    public static final Absences NONE = new Absences(0, Set.of(), Map.of(), Map.of());
 
     /** Nacos drops a silent instance after 30 s, and its client's next heartbeat brings it back. */
     private static final long LONGEST_MS = 60_000;
@@ -32,7 +33,10 @@ public record Absences(Set<String> live, Map<String, Long> sinceMs, Map<String, 
 
     private Absences after(Reading reading, Set<String> now, long nowMs) {
         if (reading.listing().isEmpty()) {
-            return new Absences(live, sinceMs, Map.of());
+            // an outage is counted by itself, so it does not lengthen an absence
+            Map<String, Long> shifted = new HashMap<>(sinceMs);
+            shifted.replaceAll((instance, since) -> since + nowMs - atMs);
+            return new Absences(nowMs, live, shifted, Map.of());
         }
         Set<String> anywhere = reading.live();
         Map<String, Long> away = new HashMap<>(sinceMs);
@@ -46,6 +50,6 @@ public record Absences(Set<String> live, Map<String, Long> sinceMs, Map<String, 
         back.replaceAll((instance, since) -> nowMs - since);
         live.forEach(instance -> away.put(instance, nowMs));
         away.keySet().removeAll(now);
-        return new Absences(now, away, back);
+        return new Absences(nowMs, now, away, back);
     }
 }

@@ -24,6 +24,8 @@ public record Event(
         IMPACT,
         /** A symptom, recorded when it has ended. */
         DISTURBANCE,
+        /** What a gate found missing of the job's first baseline; the text is empty if nothing. */
+        MISSING,
         HARM,
         UNDO,
         /** A run went on with the job; nobody watched since the one before had ended. */

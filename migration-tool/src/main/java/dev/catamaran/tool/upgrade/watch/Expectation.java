@@ -14,17 +14,23 @@ import java.util.Optional;
 public record Expectation(
         Optional<String> replaced, Duration writeGap, boolean pushesHeld, boolean outage) {
 
-    public static final Expectation CALM = new Expectation(Optional.empty(), Duration.ZERO);
+    public static final Expectation CALM =
+            new Expectation(Optional.empty(), Duration.ZERO, false, false);
 
     public static final Expectation OUTAGE =
             new Expectation(Optional.empty(), Duration.ZERO, false, true);
 
-    public Expectation(Optional<String> replaced, Duration writeGap, boolean pushesHeld) {
-        this(replaced, writeGap, pushesHeld, false);
+    /** This node may be down, and persistent writes may wait that long. */
+    public static Expectation replacing(String node, Duration writeGap) {
+        return new Expectation(Optional.of(node), writeGap, false, false);
     }
 
-    public Expectation(Optional<String> replaced, Duration writeGap) {
-        this(replaced, writeGap, false);
+    public Expectation withHeldPushes() {
+        return new Expectation(replaced, writeGap, true, outage);
+    }
+
+    public Expectation withResumedPushes() {
+        return new Expectation(replaced, writeGap, false, outage);
     }
 
     boolean excuses(String address) {

@@ -161,7 +161,7 @@ facts() {
     echo "memory-mb=$(awk '/^MemAvailable:/ { print int($2 / 1024) }' /proc/meminfo)"
     echo "connections=$(sockets 01 | wc -l)"
     echo "java=$(java_major "$java")"
-    echo "stamp-catamaran=$(as_user cat "$dir/catamaran/.catamaran-stamp" 2>/dev/null)"
+    catamaran_stamp
     echo "stamp-nacos2=$(as_user cat "$nacos2/.catamaran-stamp" 2>/dev/null)"
     echo "dir-files=$(as_user ls -A "$dir" 2>/dev/null | wc -l)"
     if as_user test -e "$dir/.catamaran-dir"; then echo dir-own=1; fi

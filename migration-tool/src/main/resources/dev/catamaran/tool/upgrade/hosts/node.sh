@@ -68,6 +68,9 @@ catamaran() {
         "$dir/catamaran/bin/catamaran" "$@"
 }
 
+catamaran_stamp() {
+    echo "stamp-catamaran=$(as_user cat "$dir/catamaran/.catamaran-stamp" 2>/dev/null)"
+}
 # The driver calls this after the last script, so that a text that is cut off does nothing.
 main() {
     case $1 in

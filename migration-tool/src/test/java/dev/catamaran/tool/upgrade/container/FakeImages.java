@@ -142,6 +142,7 @@ public record FakeImages(ScenarioRun run, int port) {
             case "set-aside" -> data.setAside(release);
             case "put-back" -> data.putBack(release);
             case "return-derby" -> data.returnDerby(release);
+            case "return-records" -> data.returnRecords(release);
             default -> {}
         }
         return run.processes().changeData(action, data, input);

@@ -56,6 +56,14 @@ public final class FakeVolume implements Setup.Data {
         }
     }
 
+    void returnRecords(String release) {
+        if (kept.containsKey(release)) {
+            String file = SimulatedProcesses.RECORDS;
+            kept.get(release)
+                    .compute(file, (key, old) -> SimulatedProcesses.returnRecords(read(file), old));
+        }
+    }
+
     String listKept() {
         return kept.keySet().stream()
                 .map(release -> "before-" + release + "\n")

@@ -11,7 +11,9 @@ import dev.catamaran.tool.home.ServerJar;
 import dev.catamaran.tool.model.Refusal;
 import dev.catamaran.tool.upgrade.ScenarioRun;
 import dev.catamaran.tool.upgrade.Setup;
+import dev.catamaran.tool.upgrade.SimulatedProcesses;
 import dev.catamaran.tool.upgrade.file.Way;
+import dev.catamaran.tool.upgrade.home.DataCopy;
 import dev.catamaran.tool.upgrade.hosts.StandInPrograms.Call;
 import dev.catamaran.tool.upgrade.hosts.StandInServer.Folder;
 import dev.catamaran.tool.upgrade.traffic.Bash;
@@ -160,6 +162,22 @@ record StandInJava(SimulatedHost host, ScenarioRun run) {
             // in a real cluster, the leader's records include the writes of this node
             case "unpack" -> data.write(RECORDS, ownRecords + data.read(RECORDS));
             case "set-aside", "rebuild-logs", "for-nacos1" -> note(action, home);
+            case "return-records" -> {
+                boolean inPlace = call.value("--nacos").isEmpty();
+                Folder later = inPlace ? data : new Folder(target.resolve("data"));
+                Folder old =
+                        inPlace
+                                ? new Folder(
+                                        DataCopy.kept(
+                                                home.resolve("data"), call.value("--release")))
+                                : data;
+                if (!old.read(RECORDS).isEmpty()) {
+                    old.write(
+                            RECORDS,
+                            SimulatedProcesses.returnRecords(
+                                    later.read(RECORDS), old.read(RECORDS)));
+                }
+            }
             case "for-release" -> note("set-aside", target);
             case "for-nacos2" -> note("rebuild-logs", target);
             default -> {}

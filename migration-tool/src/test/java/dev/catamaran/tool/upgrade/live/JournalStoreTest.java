@@ -3,12 +3,18 @@ package dev.catamaran.tool.upgrade.live;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.catamaran.registry.records.InstanceKey;
+import dev.catamaran.registry.records.InstanceRecord;
+import dev.catamaran.registry.records.LegacyExtras;
+import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.tool.job.Claim;
 import dev.catamaran.tool.job.ClaimAttempt;
 import dev.catamaran.tool.job.Job;
 import dev.catamaran.tool.job.Journal;
 import dev.catamaran.tool.job.JournalPlace;
+import dev.catamaran.tool.model.config.ConfigKey;
 import dev.catamaran.tool.upgrade.JobProgress;
+import dev.catamaran.tool.upgrade.Saved;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -51,5 +57,30 @@ class JournalStoreTest {
         ending.set(true);
         store.save(progress);
         assertThat(JournalStore.progress(job, folder)).contains(progress);
+    }
+
+    @Test
+    void whatARestartSavesIsReadBackWhole(@TempDir Path folder) throws IOException {
+        JournalStore store = new JournalStore(null, folder, "1", new AtomicLong(), () -> false);
+        InstanceKey key =
+                new InstanceKey(ServiceKey.of("shop", "G", "订单"), "127.0.0.9", 80, "zone-a");
+        InstanceRecord[] instances = {
+            new InstanceRecord(
+                    key,
+                    2.5,
+                    false,
+                    true,
+                    true,
+                    new TreeMap<>(Map.of("role", "主")),
+                    "id",
+                    LegacyExtras.ofBareLabels(List.of("bare")))
+        };
+        ConfigKey[] configs = {new ConfigKey("", "G", "a.yaml")};
+
+        store.save(Saved.INSTANCES, instances);
+        store.save(Saved.CONFIGS, configs);
+
+        assertThat(store.read(Saved.INSTANCES).orElseThrow()).isEqualTo(instances);
+        assertThat(store.read(Saved.CONFIGS).orElseThrow()).isEqualTo(configs);
     }
 }

@@ -9,12 +9,12 @@ import dev.catamaran.tool.job.Job;
 import dev.catamaran.tool.job.JobState;
 import dev.catamaran.tool.job.Journal;
 import dev.catamaran.tool.job.JournalPlace;
-import dev.catamaran.tool.upgrade.Driver;
-import dev.catamaran.tool.upgrade.Driver.Outcome;
 import dev.catamaran.tool.upgrade.Observer;
 import dev.catamaran.tool.upgrade.Platform;
 import dev.catamaran.tool.upgrade.Simulation;
 import dev.catamaran.tool.upgrade.StepFailedException;
+import dev.catamaran.tool.upgrade.driver.Driver;
+import dev.catamaran.tool.upgrade.driver.Driver.Outcome;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
 import dev.catamaran.tool.upgrade.file.UpgradeFileReader;
@@ -61,7 +61,7 @@ class UpgradeJobTest {
                                 "anna",
                                 "here",
                                 Set.of(),
-                                step -> false));
+                                step -> false, false));
     }
 
     @Test
@@ -153,7 +153,7 @@ class UpgradeJobTest {
                                     "anna",
                                     "here",
                                     Set.of(),
-                                    step -> false));
+                                    step -> false, false));
 
             assertThat(ending.job()).isEqualTo(id);
             assertThat(ending.result().outcome())

@@ -2,10 +2,10 @@ package dev.catamaran.tool.upgrade.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.catamaran.tool.upgrade.Driver.Outcome;
-import dev.catamaran.tool.upgrade.Driver.Result;
 import dev.catamaran.tool.upgrade.JobProgress;
 import dev.catamaran.tool.upgrade.JobProgress.StepResult;
+import dev.catamaran.tool.upgrade.driver.Driver.Outcome;
+import dev.catamaran.tool.upgrade.driver.Driver.Result;
 import dev.catamaran.tool.upgrade.plan.Step;
 import dev.catamaran.tool.upgrade.watch.Event;
 import dev.catamaran.tool.upgrade.watch.Impact;
@@ -105,7 +105,7 @@ class UpgradeReportTest {
     }
 
     @Test
-    void theSummaryAddsUpWhatConsumersMissed() {
+    void theSummaryAddsUpWhatServersLacked() {
         Event gap =
                 new Event(
                         1,
@@ -116,8 +116,7 @@ class UpgradeReportTest {
                         new Impact(2, Map.of("x", 4_000L, "y", 2_000L)));
         assertThat(html(Outcome.UPGRADED, List.of(gap, gap)))
                 .contains(
-                        "consumers missed 2 instances for up to 4 s (12 instance-seconds), and 4 of"
-                                + " the")
+                        "lacked 2 instances for up to 4 s (12 instance-seconds), and 4 of" + " the")
                 .doesNotContain("no harm");
     }
 }

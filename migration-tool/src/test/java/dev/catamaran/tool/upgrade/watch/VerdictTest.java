@@ -8,7 +8,6 @@ import dev.catamaran.tool.upgrade.watch.Reading.Write;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
@@ -17,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class VerdictTest {
 
     private static final int NEVER = -1;
-    private static final Expectation REPLACING_C = new Expectation(Optional.of("c"), Duration.ZERO);
+    private static final Expectation REPLACING_C = Expectation.replacing("c", Duration.ZERO);
 
     private static NodeReading lists(String node, String... instances) {
         return new NodeReading(node, Answer.LISTED, "", Set.of(instances), Set.of(), Map.of());
@@ -106,7 +105,7 @@ class VerdictTest {
 
     @Test
     void thePlannedGapExcusesPersistentWritesAlone() {
-        Expectation lastServer = new Expectation(Optional.of("c"), Duration.ofSeconds(30));
+        Expectation lastServer = Expectation.replacing("c", Duration.ofSeconds(30));
         for (Write write : Write.values()) {
             NodeReading failing =
                     new NodeReading(

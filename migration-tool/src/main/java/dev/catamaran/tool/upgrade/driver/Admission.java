@@ -1,0 +1,334 @@
+package dev.catamaran.tool.upgrade.driver;
+import dev.catamaran.tool.release.NacosReleases;
+
+import dev.catamaran.judgement.MemberVersion;
+import dev.catamaran.tool.companion.SecurityNotes;
+import dev.catamaran.tool.upgrade.Canary;
+import dev.catamaran.tool.upgrade.JobProgress;
+import dev.catamaran.tool.upgrade.Mark;
+import dev.catamaran.tool.upgrade.Observer;
+import dev.catamaran.tool.upgrade.Platform;
+import dev.catamaran.tool.upgrade.StepFailedException;
+import dev.catamaran.tool.upgrade.file.CommandName;
+import dev.catamaran.tool.upgrade.file.Way;
+import dev.catamaran.tool.upgrade.plan.CheckResult;
+import dev.catamaran.tool.upgrade.plan.CheckText;
+import dev.catamaran.tool.upgrade.plan.ClusterState;
+import dev.catamaran.tool.upgrade.plan.NodeState;
+import dev.catamaran.tool.upgrade.plan.Planner;
+import dev.catamaran.tool.upgrade.plan.RunPlan;
+import dev.catamaran.tool.upgrade.plan.Software;
+import dev.catamaran.tool.upgrade.plan.Step;
+import dev.catamaran.tool.upgrade.plan.Stores;
+import dev.catamaran.tool.upgrade.plan.SwapPlanner;
+import dev.catamaran.tool.upgrade.restart.DoubleWrite;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * Decides whether a run may begin, and with which steps. It changes no server.
+ *
+ * @param takeOver whether to plan anew, whichever job has the cluster
+ */
+public record Admission(
+        Observer observer, Optional<Admission.Unfinished> unfinished, boolean takeOver) {
+
+    /**
+     * A job of this cluster that has not ended.
+     *
+     * @param id its id in the journal
+     */
+    public record Unfinished(String id, JobProgress progress) {}
+
+    /**
+     * The progress with which an upgrade begins or goes on. A new job begins with the check.
+     *
+     * @param accepted the settings whose loss the operator accepts
+     */
+    public JobProgress upgrade(Platform platform, Set<String> accepted)
+            throws StepFailedException, InterruptedException {
+        refuseOtherDrivers();
+        refuseUnfinishedRestart();
+        Optional<JobProgress> resumed = resumed();
+        if (resumed.isPresent()) {
+            if (resumed.get().rollback()) {
+                throw new StepFailedException(
+                        "a rollback of this cluster has not ended. Finish it with catamaran upgrade"
+                                + " rollback, or add --take-over to upgrade from here");
+            }
+            refuseAnotherInstallation(resumed.get());
+            plan(resumed.get())
+                    .lines(observer.state(), resumed.get().later())
+                    .forEach(observer.log());
+            return resumed.get();
+        }
+        CheckResult result = new UpgradeCheck(observer, platform).run(accepted);
+        CheckText.notes(result.notes()).forEach(observer.log());
+        if (!result.findings().isEmpty()) {
+            throw StepFailedException.of("the upgrade cannot begin", result.findings());
+        }
+        ClusterState cluster =
+                observer.awaitState(
+                        "a healthy cluster",
+                        now -> now.unready(Step.of(Step.Kind.PREFLIGHT).allowed()));
+        Way way = observer.file().way();
+        List<Step> steps =
+                way == Way.STAGED
+                        ? Planner.upgrade(cluster, observer.file())
+                        : SwapPlanner.upgrade(
+                                cluster, way, result, way == Way.ROLLING && writesTwice());
+        new RunPlan(observer.file(), steps, false)
+                .lines(cluster, result.target())
+                .forEach(observer.log());
+        String exposures =
+                result.notes().stream()
+                        .filter(note -> note.contains(SecurityNotes.PREFIX))
+                        .collect(Collectors.joining("\n"));
+        return JobProgress.of(false, steps, paused())
+                .withReleases(
+                        cluster.oldestRelease().map(MemberVersion::text).orElse(""),
+                        result.target())
+                .with(Mark.EXPOSURES, exposures);
+    }
+
+    private RunPlan plan(JobProgress progress) {
+        return new RunPlan(
+                observer.file(),
+                progress.remaining(),
+                progress.has(Mark.ANSWERED) && !progress.has(Mark.UNDOING));
+    }
+
+    /** A job is found by its addresses, which a cluster that was installed anew has too. */
+    private void refuseAnotherInstallation(JobProgress progress)
+            throws StepFailedException, InterruptedException {
+        if (progress.done().isEmpty() || progress.current().isEmpty()) {
+            return;
+        }
+        // a server that has just started may list the lock late
+        if (!observer.poll("this job's lock", Duration.ofSeconds(10), this::lockIfSurelyAbsent)
+                .isEmpty()) {
+            throw new StepFailedException(
+                    "job %s has not ended, but no server has its lock, so these addresses may have been installed anew. Add --take-over to check and plan from the present state"
+                            .formatted(unfinished.orElseThrow().id()));
+        }
+    }
+
+    private List<String> lockIfSurelyAbsent() {
+        try {
+            for (String address : observer.addresses()) {
+                if (observer.cluster().read(address, Canary.LOCK).isPresent()) {
+                    return List.of();
+                }
+            }
+            return List.of("no server lists it");
+        } catch (IOException unknown) {
+            // the job may have stopped that server, and must go on to start it
+            return List.of();
+        }
+    }
+
+    private void refuseUnfinishedRestart() throws StepFailedException {
+        if (resumed().filter(JobProgress::restarts).isPresent()) {
+            throw new StepFailedException(
+                    "a restart of this cluster has not ended. Finish it with catamaran upgrade"
+                            + " restart, or add --take-over");
+        }
+    }
+
+    /** The progress with which a rolling restart begins or goes on. */
+    public JobProgress restart(Platform platform) throws StepFailedException, InterruptedException {
+        refuseOtherDrivers();
+        if (resumed().isPresent()) {
+            if (!resumed().get().restarts()) {
+                throw new StepFailedException(
+                        "an upgrade of this cluster has not ended. Finish it or roll it back"
+                                + " first");
+            }
+            return resumed().get();
+        }
+        if (observer.file().way() == Way.SINGLE) {
+            throw new StepFailedException(
+                    "a single server has no peer to take its clients. Restart it as you usually"
+                            + " do");
+        }
+        if (!observer.file().has(CommandName.STOP_SAME)) {
+            throw new StepFailedException(
+                    "your own commands cannot restart a cluster. Write a file with catamaran"
+                            + " upgrade init --ssh, --compose or --statefulset");
+        }
+        Set<Software> allowed = Step.of(Step.Kind.RESTART).allowed();
+        refuse(
+                "a restart needs a healthy cluster of Nacos 2.x or 3.x. Repair what catamaran"
+                        + " doctor reports, or upgrade first",
+                observer.poll(
+                        "a healthy cluster",
+                        Duration.ofSeconds(15),
+                        () -> observer.state().unready(allowed)));
+        platform.inspector()
+                .traffic()
+                .describe()
+                .forEach(note -> observer.say("note: " + note));
+        observer.say("note: " + SecurityNotes.ROTATION);
+        String release =
+                observer.awaitState("a healthy cluster", now -> now.unready(allowed))
+                        .nodes()
+                        .get(0)
+                        .version();
+        List<Step> steps =
+                new ArrayList<>(List.of(new Step(Step.Kind.PREFLIGHT, 0, release, release)));
+        for (int number = 1; number <= observer.file().nodes().size(); number++) {
+            steps.add(new Step(Step.Kind.RESTART, number, release, release));
+        }
+        steps.add(new Step(Step.Kind.REBALANCE, 0, release, release));
+        return JobProgress.of(false, steps, paused());
+    }
+
+    private boolean writesTwice() throws StepFailedException, InterruptedException {
+        Map<String, Stores> stores =
+                observer.retry("the state of the double write", new DoubleWrite(observer)::stores);
+        return !stores.values().stream().allMatch(Stores::isClosed);
+    }
+
+    /**
+     * The progress with which a rollback begins or goes on.
+     *
+     * @param targetRelease that of a single server that no longer starts after its upgrade
+     */
+    public JobProgress rollback(Supplier<Optional<String>> targetRelease)
+            throws StepFailedException {
+        JobProgress back = planRollback(targetRelease);
+        String release =
+                back.current()
+                        .map(Step::from)
+                        .filter(from -> !from.isEmpty())
+                        .orElse(back.earlier());
+        plan(back).rollbackLines(release).forEach(observer.log());
+        return back;
+    }
+
+    private JobProgress planRollback(Supplier<Optional<String>> targetRelease)
+            throws StepFailedException {
+        refuseOtherDrivers();
+        refuseUnfinishedRestart();
+        Optional<JobProgress> resumed = resumed();
+        if (resumed.isPresent() && resumed.get().rollback()) {
+            return resumed.get();
+        }
+        ClusterState cluster = observer.state();
+        Optional<String> replacing = unfinished.flatMap(job -> job.progress().mark(Mark.NODE));
+        if (observer.file().way() != Way.STAGED) {
+            return swapBack(cluster, replacing, targetRelease);
+        }
+        refuse("the rollback cannot begin", Planner.rollbackObstacles(cluster, replacing));
+        if (unfinished.isEmpty() && !takeOver && cluster.running(Software.CATAMARAN).isEmpty()) {
+            throw new StepFailedException("every node runs Nacos 1.x already");
+        }
+        List<Step> steps = Planner.rollback(cluster, observer.file());
+        JobProgress back = turnedBack(steps);
+        // a node that was left half replaced goes back first, while the others keep their majority
+        Optional<String> down = replacing.filter(node -> cluster.node(node).member().isEmpty());
+        return down.filter(node -> !cluster.node(node).runs(Software.NACOS_1))
+                .map(node -> back.with(Mark.NODE, node))
+                .orElse(back);
+    }
+
+    private JobProgress swapBack(
+            ClusterState cluster,
+            Optional<String> replacing,
+            Supplier<Optional<String>> targetRelease)
+            throws StepFailedException {
+        Optional<JobProgress> job = unfinished.map(Unfinished::progress);
+        List<Step> steps;
+        Optional<String> first;
+        if (observer.file().way() == Way.SINGLE) {
+            NodeState server = cluster.nodes().get(0);
+            Optional<String> known = job.map(JobProgress::target);
+            if (known.isEmpty() && server.runs(Software.NONE)) {
+                known = targetRelease.get();
+            }
+            String target = known.orElse(server.version());
+            if (server.release().isEmpty() && known.isEmpty()) {
+                throw new StepFailedException(
+                        "the rollback cannot begin: "
+                                + String.join("; ", server.problems())
+                                + ". Start the new server, or the old one by hand");
+            }
+            if (!(job.isEmpty()
+                    ? known.isPresent() || server.runsRelease(NacosReleases::canBeSingleTarget)
+                    : replacing.isPresent() || server.runsAtLeast(target))) {
+                throw new StepFailedException("the server has not been replaced");
+            }
+            steps = List.of(new Step(Step.Kind.RETURN, 0, "", target));
+            first = Optional.of(server.address());
+        } else {
+            steps =
+                    job.flatMap(JobProgress::current)
+                            .map(step -> SwapPlanner.rollback(cluster, step, replacing))
+                            .orElse(List.of());
+            if (steps.isEmpty()) {
+                throw new StepFailedException(
+                        "no server can go back: a roll returns only while it is unfinished, and a"
+                                + " server of the earlier release runs");
+            }
+            // a node that was left half replaced goes back first, while the others keep their
+            // majority
+            first = replacing.filter(node -> !cluster.node(node).runsBefore(steps.get(0).to()));
+        }
+
+        JobProgress back =
+                first.map(node -> turnedBack(steps).with(Mark.NODE, node))
+                        .orElse(turnedBack(steps));
+        if (observer.file().way() == Way.SINGLE && replacing.isPresent()) {
+            JobProgress upgrade = job.orElseThrow();
+            if (upgrade.has(Mark.ANSWERED)
+                    || upgrade.hasBegun(CommandName.START_NEW, replacing.get())) {
+                back = back.with(Mark.TARGET_STARTED, "yes");
+            }
+            // a server that the job has not yet reopened lacks the operators' edits, so the
+            // baseline from before its start stays
+            if (!takeOver
+                    && upgrade.has(Mark.BASELINE)
+                    && !upgrade.has(Mark.OUTAGE)
+                    && cluster.nodes().get(0).runsAtLeast(upgrade.target())) {
+                back = back.with(Mark.BASELINE, "yes");
+            }
+        }
+        return back;
+    }
+
+    private JobProgress turnedBack(List<Step> steps) {
+        return resumed()
+                .map(progress -> progress.turnedBack(steps))
+                .orElseGet(() -> JobProgress.of(true, steps, paused()));
+    }
+
+    private Optional<JobProgress> resumed() {
+        return unfinished.filter(job -> !takeOver).map(Unfinished::progress);
+    }
+
+    /** Checks that an abandoned job has turned off are turned on by its successor. */
+    private List<String> paused() {
+        return unfinished.map(job -> job.progress().paused()).orElse(List.of());
+    }
+
+    private void refuseOtherDrivers() throws StepFailedException {
+        if (!takeOver) {
+            refuse(
+                    "another driver has this cluster",
+                    observer.otherDrivers(unfinished.map(Unfinished::id).orElse("")));
+        }
+    }
+
+    private static void refuse(String why, List<String> problems) throws StepFailedException {
+        if (!problems.isEmpty()) {
+            throw new StepFailedException(why, problems);
+        }
+    }
+}

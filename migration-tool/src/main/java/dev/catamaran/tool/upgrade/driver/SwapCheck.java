@@ -1,0 +1,221 @@
+package dev.catamaran.tool.upgrade.driver;
+
+import dev.catamaran.registry.records.HealthChecker;
+import dev.catamaran.registry.records.ServiceEntry;
+import dev.catamaran.tool.migrate.Holdable;
+import dev.catamaran.tool.release.NacosReleases;
+import dev.catamaran.tool.upgrade.Observer;
+import dev.catamaran.tool.upgrade.StepFailedException;
+import dev.catamaran.tool.upgrade.file.Way;
+import dev.catamaran.tool.upgrade.plan.Baseline;
+import dev.catamaran.tool.upgrade.plan.CheckResult;
+import dev.catamaran.tool.upgrade.plan.Client;
+import dev.catamaran.tool.upgrade.plan.ClusterState;
+import dev.catamaran.tool.upgrade.plan.Finding;
+import dev.catamaran.tool.upgrade.plan.Inventory;
+import dev.catamaran.tool.upgrade.plan.Software;
+import dev.catamaran.tool.upgrade.plan.Stores;
+import dev.catamaran.tool.upgrade.plan.SwapPlanner;
+import dev.catamaran.tool.upgrade.restart.DoubleWrite;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * The part of {@link UpgradeCheck} that only the rolling and the single way need.
+ *
+ * @param limit how long a difference may take to pass
+ */
+record SwapCheck(Observer observer, Duration limit, Set<String> accepted) {
+
+    private static final String CUT_OFF = "clients-cut-off";
+
+    /**
+     * Checks the way.
+     *
+     * @param inventory what the first node shows; empty unless the cluster is healthy
+     * @param known what the other checks have found
+     */
+    CheckResult run(ClusterState cluster, Optional<Inventory> inventory, CheckResult known)
+            throws StepFailedException, InterruptedException {
+        Way way = observer.file().way();
+        List<Finding> findings =
+                new ArrayList<>(SwapPlanner.obstacles(cluster, way, known.releases(), accepted));
+        if (inventory.isEmpty() || known.releases().isEmpty()) {
+            return CheckResult.of(findings);
+        }
+        String target = known.target();
+        List<Client> cutOff = SwapPlanner.cutOff(known.clients(), target);
+        if (!cutOff.isEmpty() && !accepted.contains(CUT_OFF)) {
+            findings.add(
+                    new Finding(
+                            "",
+                            CUT_OFF,
+                            "Nacos %s does not serve %s"
+                                    .formatted(target, String.join("; ", Client.describe(cutOff))),
+                            "move them to an SDK of 2.x, or give the target its adapter for the old"
+                                    + " API and add --accept "
+                                    + CUT_OFF));
+        }
+        List<CheckResult> read = new ArrayList<>(List.of(CheckResult.NOTHING));
+        List<String> failures =
+                observer.poll(
+                        "the servers' data",
+                        limit,
+                        () -> {
+                            read.set(0, data(cluster, inventory.get(), target));
+                            return List.of();
+                        });
+        for (String failure : failures) {
+            findings.add(
+                    new Finding(
+                            "",
+                            "cluster-unreadable",
+                            failure,
+                            "give the driver an admin's login, and run the check" + " again"));
+        }
+        return CheckResult.of(findings).and(read.get(0));
+    }
+
+    /** Whether the target can take over what the servers hold. */
+    private CheckResult data(ClusterState cluster, Inventory inventory, String target)
+            throws IOException, StepFailedException, InterruptedException {
+        List<Finding> findings = new ArrayList<>();
+        List<String> notes = new ArrayList<>();
+        boolean on1x =
+                observer.file().way() == Way.ROLLING
+                        ? stores(findings)
+                        : cluster.nodes().get(0).runs(Software.NACOS_1);
+        if (on1x) {
+            unfit(inventory).ifPresent(findings::add);
+        }
+        if (NacosReleases.isNacos3(NacosReleases.version(target))
+                && cluster.running(Software.NACOS_3).isEmpty()) {
+            namespaces().ifPresent(findings::add);
+            notes.add(
+                    CheckResult.CALLERS
+                            + "The console moves to its own port, 8080 unless nacos.console.port is"
+                            + " set. Allow that in your firewall.");
+            notes.add(
+                    CheckResult.CALLERS
+                            + "Nacos 3.x copies the configs of the default namespace to the ID"
+                            + " public. Their earlier history and their tags stay in the database,"
+                            + " but its console does not show them.");
+        }
+        if (NacosReleases.validatesHealthChecks(NacosReleases.version(target))) {
+            Set<String> probed =
+                    inventory.records().entries().values().stream()
+                            .filter(SwapCheck::hasHttpCheck)
+                            .map(entry -> entry.key().text())
+                            .collect(Collectors.toSet());
+            if (!probed.isEmpty()) {
+                notes.add(
+                        CheckResult.CALLERS
+                                + "Nacos %s skips HTTP health checks whose target it does not allow, and the health then never changes. Read its release notes for %s."
+                                        .formatted(target, Baseline.some(probed)));
+            }
+        }
+        return new CheckResult(findings, notes);
+    }
+
+    /** Returns whether the cluster serves from its 1.x store. */
+    private boolean stores(List<Finding> findings)
+            throws IOException, StepFailedException, InterruptedException {
+        DoubleWrite doubleWrite = new DoubleWrite(observer);
+        Map<String, Stores> stores = doubleWrite.stores();
+        List<String> on1x = DoubleWrite.servingFrom1x(stores);
+        if (stores.values().stream().allMatch(Stores::isClosed)) {
+            return false;
+        }
+        if (on1x.size() == observer.file().nodes().size()) {
+            findings.add(
+                    new Finding(
+                            "",
+                            "serves-from-1x",
+                            "the cluster still serves from its 1.x store, which Nacos 2.2 no longer"
+                                    + " reads",
+                            ("Nacos moves to its 2.x store by itself once both count the same"
+                                 + " services and instances, and can leave settings behind, so run"
+                                 + " catamaran export first. Repair the services that catamaran"
+                                 + " doctor --members %s names, and run the check again. Do not"
+                                 + " turn the double write off: that drops the 1.x store")
+                                    .formatted(on1x.get(0))));
+        } else if (!on1x.isEmpty()) {
+            findings.add(
+                    new Finding(
+                            "",
+                            "stores-split",
+                            "only %s serve from the 1.x store, so the servers answer differently"
+                                    .formatted(on1x),
+                            "repair that as catamaran explain advises"));
+        } else if (!accepted.contains(DoubleWrite.STORES_DIFFER)) {
+            for (String problem :
+                    observer.poll(
+                            "equal stores",
+                            limit,
+                            doubleWrite.nothingOnlyIn1x(stores.keySet().iterator().next()))) {
+                findings.add(
+                        new Finding(
+                                "",
+                                DoubleWrite.STORES_DIFFER,
+                                problem,
+                                "write again those that you need; to leave the others, add --accept"
+                                        + " "
+                                        + DoubleWrite.STORES_DIFFER));
+            }
+        }
+        return !on1x.isEmpty();
+    }
+
+    /** The records of a 1.x store for which the 2.x store has no place. */
+    private static Optional<Finding> unfit(Inventory inventory) {
+        Set<String> unfit = new TreeSet<>(Holdable.leftBehind(inventory.records()));
+        TreeSet<String> ephemeral = new TreeSet<>(inventory.ephemeral());
+        for (ServiceEntry entry : inventory.records().entries().values()) {
+            String prefix = entry.key().text() + "/";
+            if (!entry.instances().isEmpty()
+                    && !ephemeral.subSet(prefix, prefix + "\uffff").isEmpty()) {
+                unfit.add(
+                        entry.key()
+                                + ": it has persistent and ephemeral instances, and a 2.x service"
+                                + " has one kind");
+            }
+        }
+        return unfit.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        new Finding(
+                                "",
+                                "records-unfit",
+                                "Nacos 2.x cannot hold %d records: %s"
+                                        .formatted(unfit.size(), Baseline.some(unfit)),
+                                "change or remove them at the running server"));
+    }
+
+    private Optional<Finding> namespaces() throws IOException {
+        List<String> conflicts =
+                observer.cluster().swaps().namespaceConflicts(observer.file().addresses().get(0));
+        return conflicts.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        new Finding(
+                                "",
+                                "namespace-conflict",
+                                "Nacos 3.x merges the default namespace with the one named public,"
+                                    + " and does not start while these configs differ between them:"
+                                    + " "
+                                        + Baseline.some(conflicts),
+                                "delete one of each pair, or give both the same content"));
+    }
+
+    private static boolean hasHttpCheck(ServiceEntry entry) {
+        return entry.clusters().values().stream()
+                .anyMatch(one -> one.checker() instanceof HealthChecker.Http);
+    }
+}

@@ -1,0 +1,253 @@
+package dev.catamaran.tool.upgrade.driver;
+
+import dev.catamaran.tool.companion.SecurityNotes;
+import dev.catamaran.tool.release.ReleaseDifferences;
+import dev.catamaran.tool.upgrade.Observer;
+import dev.catamaran.tool.upgrade.Platform;
+import dev.catamaran.tool.upgrade.StepFailedException;
+import dev.catamaran.tool.upgrade.callers.AccessLog;
+import dev.catamaran.tool.upgrade.file.Way;
+import dev.catamaran.tool.upgrade.impact.ImpactCheck;
+import dev.catamaran.tool.upgrade.plan.Baseline;
+import dev.catamaran.tool.upgrade.plan.CheckResult;
+import dev.catamaran.tool.upgrade.plan.Client;
+import dev.catamaran.tool.upgrade.plan.ClusterState;
+import dev.catamaran.tool.upgrade.plan.Finding;
+import dev.catamaran.tool.upgrade.plan.Inventory;
+import dev.catamaran.tool.upgrade.plan.Planner;
+import dev.catamaran.tool.upgrade.plan.SecondJob;
+import dev.catamaran.tool.upgrade.plan.Step;
+import dev.catamaran.tool.upgrade.restart.CatchUp;
+import dev.catamaran.tool.upgrade.settings.TemporarySettings;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Finds everything that can be known before the first change, and changes no server. */
+public record UpgradeCheck(Observer observer, Platform platform) {
+
+    /** Long enough for a write in flight or an election, short enough for a mistyped address. */
+    private static final Duration LIMIT = Duration.ofSeconds(15);
+
+    /**
+     * Checks the cluster and the nodes.
+     *
+     * @param accepted the settings whose loss the operator accepts
+     */
+    public CheckResult run(Set<String> accepted) throws StepFailedException, InterruptedException {
+        Duration limit = Collections.min(List.of(LIMIT, observer.file().times().gate()));
+        List<Finding> findings = new ArrayList<>();
+        List<ClusterState> states = new ArrayList<>();
+        List<String> problems =
+                observer.poll(
+                        "a healthy cluster",
+                        limit,
+                        () -> {
+                            states.add(0, observer.state());
+                            return states.get(0).unready(Step.of(Step.Kind.PREFLIGHT).allowed());
+                        });
+        for (String problem : problems) {
+            findings.add(
+                    new Finding(
+                            "",
+                            "cluster-unhealthy",
+                            problem,
+                            "correct the file or the login, or repair what catamaran doctor"
+                                    + " reports"));
+        }
+        ClusterState cluster = states.get(0);
+        boolean healthy = findings.isEmpty();
+        Map<String, Inventory> reading = new HashMap<>();
+        List<String> differences = healthy ? differences(limit, reading) : List.of();
+        Optional<Inventory> inventory =
+                Optional.ofNullable(reading.get(observer.file().addresses().get(0)));
+        if (!differences.isEmpty()) {
+            boolean readable = inventory.isPresent();
+            findings.add(
+                    new Finding(
+                            "",
+                            readable ? "records-differ" : "cluster-unreadable",
+                            differences.get(0),
+                            !readable
+                                    ? "give the driver an admin's login"
+                                    : "compare the nodes with catamaran verify, and register what"
+                                          + " is missing again; where a node lacks a whole service,"
+                                          + " save that service again"));
+        }
+        boolean staged = observer.file().way() == Way.STAGED;
+        for (String obstacle :
+                staged ? Planner.obstacles(cluster, observer.file()) : List.<String>of()) {
+            findings.add(
+                    new Finding(
+                            "", "no-way", obstacle, "remove this obstacle, or see catamaran plan"));
+        }
+        int instances =
+                inventory
+                        .map(all -> all.ephemeral().size() + all.records().instanceCount())
+                        .orElse(0);
+        List<String> notes = inventory.map(UpgradeCheck::parameterCheckNote).orElse(List.of());
+        StoreCheck store = new StoreCheck(observer, accepted);
+        boolean hasContent = healthy && inventory.isPresent() && observer.file().hasConfigs();
+        if (hasContent) {
+            store.begin();
+        }
+        CheckResult result = new CheckResult(findings, notes);
+        try {
+            result =
+                    result.and(platform.inspector().check(cluster, instances, store.dispensable()));
+        } catch (IOException e) {
+            String check = observer.file().hosts().isPresent() ? "node-unusable" : "kubernetes";
+            String remedy = "repair that, or run catamaran upgrade init again";
+            Finding unreadable = new Finding("", check, String.valueOf(e.getMessage()), remedy);
+            result = result.and(CheckResult.of(unreadable));
+        }
+        if (hasContent) {
+            result =
+                    result.and(store.end(result.stores()))
+                            .and(CheckResult.ofNotes(defaultPasswordNote()));
+        }
+        if (observer.file().way() != Way.SINGLE || observer.file().packetFilter()) {
+            result =
+                    result.and(
+                            CheckResult.ofNotes(
+                                    platform.inspector().traffic().describe().stream()
+                                            .map(CheckResult.CALLERS::concat)
+                                            .toList()));
+        }
+        if (healthy && observer.file().way() != Way.SINGLE && !result.releases().isEmpty()) {
+            List<String> obstacles =
+                    TemporarySettings.describeObstacles(
+                            platform.inspector().settingsControl(), cluster, result.target());
+            result =
+                    result.and(
+                            CheckResult.ofNotes(
+                                    obstacles.stream().map(CheckResult.CALLERS::concat).toList()));
+        }
+        if (healthy) {
+            result = result.and(clients());
+        }
+        AccessLog accessLog =
+                healthy
+                        ? AccessLog.read(
+                                observer.file().addresses(),
+                                platform.inspector()::accessLog,
+                                observer.ticker()::nowMs,
+                                observer.log())
+                        : AccessLog.NONE;
+        result = result.and(CheckResult.ofNotes(accessLog.notes()));
+        List<String> targets =
+                new ArrayList<>(staged ? List.of(ReleaseDifferences.MEMBER) : List.of());
+        targets.addAll(result.releases());
+        result = result.and(secondJob(result, accepted, targets));
+        if (healthy) {
+            result =
+                    result.and(
+                            new ImpactCheck(observer.cluster().usage(), cluster, accepted)
+                                    .run(
+                                            targets,
+                                            store.items(),
+                                            result.clients(),
+                                            accessLog.calls()));
+        }
+        return staged
+                ? result
+                : result.and(
+                        new SwapCheck(observer, limit, accepted)
+                                .run(cluster, inventory.filter(read -> healthy), result));
+    }
+
+    /**
+     * A server of 2.x can show old weights from its last start on, although it stores the right
+     * ones.
+     */
+    private List<String> differences(Duration limit, Map<String, Inventory> last)
+            throws StepFailedException, InterruptedException {
+        Observer.Check agreement =
+                observer.agreement(
+                        Baseline.EMPTY,
+                        reading -> {
+                            last.putAll(reading);
+                            return List.of();
+                        });
+        List<String> found = observer.poll("equal records", limit, agreement);
+        if (found.isEmpty() || observer.file().way() != Way.ROLLING) {
+            return found;
+        }
+        observer.log().accept("  the servers differ; having them refresh their cached lists");
+        observer.file().addresses().forEach(node -> CatchUp.refreshLists(observer, node));
+        return observer.poll("equal records", limit, agreement);
+    }
+
+    private List<String> defaultPasswordNote() {
+        try {
+            return observer.cluster()
+                            .content()
+                            .takesDefaultPassword(observer.file().addresses().get(0))
+                    ? List.of(
+                            SecurityNotes.PREFIX
+                                    + "the user nacos has the default password. Change it in the"
+                                    + " console, and in the applications that use it.")
+                    : List.of();
+        } catch (IOException e) {
+            return List.of(
+                    "Whether the user nacos has the default password is unknown: "
+                            + e.getMessage());
+        }
+    }
+
+    private CheckResult clients() {
+        try {
+            List<Client> clients = observer.cluster().clients(observer.file().addresses());
+            return new CheckResult(
+                    List.of(),
+                    Client.describe(clients).stream().map(line -> "Clients: " + line).toList(),
+                    clients,
+                    List.of(),
+                    false,
+                    Map.of());
+        } catch (IOException e) {
+            return CheckResult.ofNotes(List.of("The clients cannot be listed: " + e.getMessage()));
+        }
+    }
+
+    private static List<String> parameterCheckNote(Inventory inventory) {
+        Set<String> over = inventory.overLimits();
+        return over.isEmpty()
+                ? List.of()
+                : List.of(
+                        ("The parameter check of Nacos 2.3 would refuse %d instances (%s), so it"
+                                        + " stays off: nacos.core.param.check.enabled=false.")
+                                .formatted(over.size(), Baseline.some(over)));
+    }
+
+    /** Checks the release of {@code then}, and adds it to {@code targets}. */
+    private CheckResult secondJob(CheckResult first, Set<String> accepted, List<String> targets)
+            throws InterruptedException {
+        Optional<String> then = observer.file().then();
+        if (then.isEmpty() || !first.findings().isEmpty()) {
+            return CheckResult.NOTHING;
+        }
+        try {
+            String target = platform.inspector().releaseIn(then.get());
+            targets.add(target);
+            return new CheckResult(
+                    SecondJob.obstacle(first.target(), target, accepted).stream().toList(),
+                    List.of(
+                            "The job to Nacos %s has a check of its own, once the first has ended. If that refuses, the cluster stays as the first job has left it."
+                                    .formatted(target)));
+        } catch (IOException e) {
+            return CheckResult.of(
+                    new Finding(
+                            "",
+                            observer.file().hosts().isPresent() ? "nacos2-archive" : "image",
+                            String.valueOf(e.getMessage()),
+                            "supply it, or correct then in the file"));
+        }
+    }
+}

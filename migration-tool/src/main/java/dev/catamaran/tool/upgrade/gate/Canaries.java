@@ -1,0 +1,189 @@
+package dev.catamaran.tool.upgrade.gate;
+
+import dev.catamaran.tool.upgrade.Canary;
+import dev.catamaran.tool.upgrade.Observer;
+import dev.catamaran.tool.upgrade.StepFailedException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The driver's own writes: canaries through every node, and the lock against a second driver. */
+public record Canaries(Observer observer, String jobId, String host) {
+
+    /** After this a canary is written again; an ephemeral one has no heartbeat and lasts 15 s. */
+    private static final Duration VISIBLE_WITHIN = Duration.ofSeconds(8);
+
+    /** Lets the write of a driver that began at the same moment arrive. */
+    private static final Duration LOCK_DELAY = Duration.ofSeconds(2);
+
+    /** Marks the cluster as this job's. Nacos 1.x has no compare-and-set, so it reads back. */
+    public void lock() throws StepFailedException, InterruptedException {
+        String holder = holder();
+        observer.await(
+                "the cluster to take this job's lock",
+                () -> {
+                    requireNoOtherDriver();
+                    observer.cluster().write(nodes().get(0), Canary.LOCK, holder);
+                    observer.ticker().pause(LOCK_DELAY);
+                    List<String> unseen = unseen(List.of(Canary.LOCK), holder);
+                    if (!unseen.isEmpty()) {
+                        storeIfOnlySomeShow(Canary.LOCK);
+                    }
+                    return unseen;
+                });
+    }
+
+    /** Replaces another job's lock, which stops that job before its next step. */
+    public void takeOver() throws StepFailedException, InterruptedException {
+        observer.await(
+                "the other job's lock to be replaced",
+                () -> {
+                    List<String> others = observer.otherDrivers(jobId);
+                    if (!others.isEmpty()) {
+                        atAnyNode(node -> observer.cluster().write(node, Canary.LOCK, holder()));
+                    }
+                    return others;
+                });
+    }
+
+    private String holder() {
+        return jobId + " on " + host;
+    }
+
+    public void requireNoOtherDriver() throws StepFailedException {
+        List<String> others = observer.otherDrivers(jobId);
+        if (!others.isEmpty()) {
+            throw new StepFailedException("another driver has this cluster", others);
+        }
+    }
+
+    /** Writes each kind of canary through every node, and waits until every node shows all. */
+    public void check() throws StepFailedException, InterruptedException {
+        List<Canary> all = Canary.ofGate(observer.file());
+        observer.await(
+                "canaries to pass through every node",
+                () -> {
+                    String value = jobId + "-" + observer.nowMs();
+                    for (Canary canary : all) {
+                        observer.cluster().write(nodes().get(canary.number() - 1), canary, value);
+                    }
+                    List<String> unseen =
+                            observer.poll("canaries", VISIBLE_WITHIN, () -> unseen(all, value));
+                    if (!unseen.isEmpty()) {
+                        all.stream()
+                                .filter(canary -> canary.kind() == Canary.Kind.PERSISTENT)
+                                .forEach(this::storeIfOnlySomeShow);
+                    }
+                    return unseen;
+                });
+    }
+
+    /**
+     * Nacos 1.x keeps a service that it failed to store, as before its first election, and never
+     * tries again. The other servers then list none of its instances, however often they are
+     * written.
+     */
+    private void storeIfOnlySomeShow(Canary canary) {
+        List<String> showing = nodes().stream().filter(node -> shows(node, canary)).toList();
+        if (showing.size() < nodes().size()) {
+            showing.forEach(
+                    node -> isDone(node, at -> observer.cluster().storeService(at, canary)));
+        }
+    }
+
+    private List<String> unseen(List<Canary> canaries, String value) throws IOException {
+        List<String> unseen = new ArrayList<>();
+        for (Canary canary : canaries) {
+            for (String node : nodes()) {
+                if (!observer.cluster().read(node, canary).equals(Optional.of(value))) {
+                    unseen.add(
+                            "%s does not show %s, which was written through %s"
+                                    .formatted(
+                                            node,
+                                            canary.name(),
+                                            nodes().get(Math.max(0, canary.number() - 1))));
+                }
+            }
+        }
+        return unseen;
+    }
+
+    /** Writes through these servers. The canaries have consecutive addresses, so each owns one. */
+    public void writeThroughEveryOwner(List<String> servers) throws IOException {
+        for (Canary canary : Canary.ofGate(observer.file())) {
+            if (canary.kind() == Canary.Kind.PERSISTENT) {
+                for (String server : servers) {
+                    observer.cluster().write(server, canary, "owners");
+                }
+            }
+        }
+    }
+
+    /** Removes the canaries, or says that they stay; they do no harm. */
+    public void remove() {
+        List<Canary> all = new ArrayList<>(Canary.ofGate(observer.file()));
+        all.addAll(Canary.ofWatcher(observer.file()));
+        for (Canary canary : all) {
+            if (!removeAtAnyNode(canary)) {
+                observer.say("canaries remain in the group " + Canary.GROUP);
+                return;
+            }
+        }
+    }
+
+    /** Removes the lock unless it is another job's. Nacos can undo a removal, so it reads back. */
+    public void unlock() throws StepFailedException, InterruptedException {
+        if (!observer.poll("the lock to be removed", VISIBLE_WITHIN, this::removeOwnLock)
+                .isEmpty()) {
+            observer.say("the lock remains, so the next job needs --take-over");
+        }
+    }
+
+    /** Returns the nodes that still showed the lock. */
+    private List<String> removeOwnLock() {
+        if (!observer.otherDrivers(jobId).isEmpty()) {
+            return List.of();
+        }
+        List<String> showing = nodes().stream().filter(node -> shows(node, Canary.LOCK)).toList();
+        showing.stream()
+                .findFirst()
+                .ifPresent(node -> isDone(node, at -> observer.cluster().remove(at, Canary.LOCK)));
+        return showing;
+    }
+
+    private boolean shows(String node, Canary canary) {
+        try {
+            return observer.cluster().read(node, canary).isPresent();
+        } catch (IOException down) {
+            // it gets any change from the others when it is back
+            return false;
+        }
+    }
+
+    private boolean removeAtAnyNode(Canary canary) {
+        return atAnyNode(node -> observer.cluster().remove(node, canary));
+    }
+
+    private interface NodeCall {
+        void at(String node) throws IOException;
+    }
+
+    private boolean atAnyNode(NodeCall call) {
+        return nodes().stream().anyMatch(node -> isDone(node, call));
+    }
+
+    private static boolean isDone(String node, NodeCall call) {
+        try {
+            call.at(node);
+            return true;
+        } catch (IOException down) {
+            return false;
+        }
+    }
+
+    private List<String> nodes() {
+        return observer.addresses();
+    }
+}

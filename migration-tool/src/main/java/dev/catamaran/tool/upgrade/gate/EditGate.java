@@ -1,0 +1,143 @@
+package dev.catamaran.tool.upgrade.gate;
+
+import dev.catamaran.tool.upgrade.Observer;
+import dev.catamaran.tool.upgrade.RunningJob;
+import dev.catamaran.tool.upgrade.Saved;
+import dev.catamaran.tool.upgrade.StepFailedException;
+import dev.catamaran.tool.upgrade.file.Way;
+import dev.catamaran.tool.upgrade.plan.Baseline;
+import dev.catamaran.tool.upgrade.plan.Edits;
+import dev.catamaran.tool.upgrade.plan.Inventory;
+import dev.catamaran.tool.upgrade.plan.RecordChanges;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Compares and restores the weights, offline flags and service settings that operators have set.
+ */
+public record EditGate(Observer observer, RunningJob job, Set<String> accepted) {
+
+    /**
+     * Nacos 2.x also drops edits by itself, so a roll compares each reading with the one before.
+     */
+    boolean areTracked() {
+        return observer.file().way() == Way.ROLLING && !job.progress().rollback();
+    }
+
+    /** Compares and saves the edits in a step that takes no baseline. */
+    public void track() throws IOException, StepFailedException, InterruptedException {
+        if (areTracked()) {
+            require(List.of(observer.inventory(observer.addresses().get(0))));
+        }
+    }
+
+    private void saveEdits(Edits edits) throws IOException {
+        Baseline saved = job.store().baseline();
+        if (!saved.edits().equals(edits)) {
+            job.store()
+                    .save(
+                            Saved.BASELINE,
+                            new Baseline(saved.ephemeral(), saved.persistent(), edits));
+        }
+    }
+
+    /** Returns what the summary should add. */
+    String require(Collection<Inventory> now) throws IOException, StepFailedException {
+        Edits before = job.store().baseline().edits();
+        List<String> lost = before.lostIn(now);
+        if (!lost.isEmpty() && !accepted.contains(Edits.CHANGED)) {
+            saveEdits(before.withLossReported(now));
+            throw new StepFailedException.UndoWouldNotHelp(lossMessage(lost));
+        }
+        if (areTracked()) {
+            saveEdits(Edits.of(now));
+        }
+        if (lost.isEmpty()) {
+            return before.equals(Edits.NONE)
+                    ? ""
+                    : "; the weights and offline flags of %s and the settings of %s were compared"
+                            .formatted(
+                                    count(before.instances().size(), "instance"),
+                                    count(before.services().size(), "service"));
+        }
+        return "; " + Baseline.some(Set.copyOf(lost));
+    }
+
+    private static String lossMessage(List<String> lost) {
+        return "weights, offline flags or service settings have returned to their defaults:\n  %s\nTo put these values back and go on, repeat the command with --restore-edits. If your operators or applications changed them, add --accept %s instead"
+                .formatted(String.join("\n  ", lost), Edits.CHANGED);
+    }
+
+    /** Sets the edits again that the last stop has named, unless they have been changed since. */
+    public void restoreReported() throws IOException, StepFailedException, InterruptedException {
+        Edits saved = job.store().baseline().edits();
+        Edits reported = saved.onlyReported();
+        String node = observer.addresses().get(0);
+        if (!saved.reported().isEmpty()) {
+            observer.await(
+                    "the saved edits to be in force",
+                    () -> {
+                        Inventory now = observer.cluster().inventory(node);
+                        observer.cluster()
+                                .restarts()
+                                .edit(node, reported.toRestoreAmong(now.instances()));
+                        RecordChanges services =
+                                new RecordChanges(
+                                        reported.servicesToRestoreAt(now),
+                                        List.of(),
+                                        List.of(),
+                                        List.of());
+                        if (services.size() > 0) {
+                            observer.cluster().swaps().write(node, services);
+                        }
+                        return reported.lostIn(List.of(now));
+                    });
+            saveEdits(saved.withLossReported(List.of()));
+            observer.say("restored the edits that the last run named as lost");
+        }
+    }
+
+    /** What an undo should add to its result. */
+    public String describeLost() {
+        try {
+            Edits before = job.store().baseline().edits();
+            Collection<Inventory> now = observer.inventories();
+            saveEdits(before.withLossReported(now));
+            List<String> lost = before.lostIn(now);
+            return lost.isEmpty() ? "" : "\nMeanwhile, " + lossMessage(lost);
+        } catch (IOException e) {
+            return "\nWeights and offline flags could not be compared: " + e.getMessage();
+        }
+    }
+
+    /**
+     * Sets the edits of ephemeral instances again as their clients return, after a stop of all
+     * servers. Nacos 1.x keeps these edits only in memory.
+     */
+    public void restoreAfterOutage(String node)
+            throws IOException, StepFailedException, InterruptedException {
+        Edits before = job.store().baseline().edits();
+        if (before.instances().isEmpty()) {
+            return;
+        }
+        // instances that ended during the outage never return, so running out of time is no failure
+        observer.poll(
+                "edited instances to register again",
+                Duration.ofSeconds(20),
+                () -> {
+                    Inventory now = observer.cluster().inventory(node);
+                    observer.cluster().restarts().edit(node, before.toRestoreAt(now));
+                    Set<String> waiting = new HashSet<>(before.instances().keySet());
+                    waiting.removeAll(Edits.of(List.of(now)).instances().keySet());
+                    return List.copyOf(waiting);
+                });
+    }
+
+    private static String count(int number, String noun) {
+        return number + " " + noun + (number == 1 ? "" : "s");
+    }
+}

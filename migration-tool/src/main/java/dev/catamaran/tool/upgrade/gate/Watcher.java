@@ -1,0 +1,226 @@
+package dev.catamaran.tool.upgrade.gate;
+
+import dev.catamaran.tool.upgrade.Canary;
+import dev.catamaran.tool.upgrade.ClientFence;
+import dev.catamaran.tool.upgrade.Observer;
+import dev.catamaran.tool.upgrade.StepFailedException;
+import dev.catamaran.tool.upgrade.plan.Step;
+import dev.catamaran.tool.upgrade.watch.Event;
+import dev.catamaran.tool.upgrade.watch.Expectation;
+import dev.catamaran.tool.upgrade.watch.Liveness;
+import dev.catamaran.tool.upgrade.watch.Reading;
+import dev.catamaran.tool.upgrade.watch.Symptom;
+import dev.catamaran.tool.upgrade.watch.Verdict;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the cluster as a client does, beside the driver's thread. It raises the {@link StepAlarm}
+ * if the {@link Verdict} finds harm, and hands each reading to the meter and the edit monitor.
+ */
+public final class Watcher {
+
+    private static final Duration INTERVAL = Duration.ofSeconds(2);
+
+    /** The interval while no server and no table is changed. */
+    private static final long RARE_INTERVAL_MS = 10_000;
+
+    /** An instance that differs for a shorter time is an update on its way. */
+    private static final Duration REPLICATION = Duration.ofSeconds(4);
+
+    private final Observer observer;
+    private final Timeline timeline;
+    private final StepAlarm alarm;
+    private final ClientFence fence;
+    private final ImpactMeter meter;
+    private final EditMonitor edits;
+
+    private volatile Step step = Step.of(Step.Kind.PREFLIGHT);
+    private volatile Expectation expected = Expectation.CALM;
+    private volatile Consumer<Reading> listener = reading -> {};
+
+    /** The node whose server the current step replaces; empty in other steps. */
+    private volatile String replaced = "";
+
+    // guarded by this
+    private Verdict verdict = Verdict.HEALTHY;
+    private @Nullable Runnable stop;
+
+    /** The driver's probes pass the fence, so they can meet failures that no client does. */
+    public Watcher(Timeline timeline, StepAlarm alarm, ClientFence fence) {
+        this.observer = timeline.observer();
+        this.timeline = timeline;
+        this.alarm = alarm;
+        this.fence = fence;
+        this.meter = new ImpactMeter(timeline);
+        this.edits = new EditMonitor(timeline);
+    }
+
+    public StepAlarm alarm() {
+        return alarm;
+    }
+
+    public EditMonitor edits() {
+        return edits;
+    }
+
+    /** Watches from now on, as a step begins. */
+    public synchronized void watch(Step next) {
+        step = next;
+        replaced = "";
+        expected = Expectation.CALM;
+        alarm.unfollow();
+        meter.takeGaps();
+        if (stop == null) {
+            stop = observer.ticker().repeat(INTERVAL, this::read);
+        }
+    }
+
+    public void expect(Expectation disturbance) {
+        expected = disturbance;
+        disturbance.replaced().ifPresent(node -> replaced = node);
+    }
+
+    public Expectation expected() {
+        return expected;
+    }
+
+    /** For the rest of the run, calls this on the watcher's thread after each reading. */
+    public void afterEachReading(Consumer<Reading> next) {
+        listener = next;
+    }
+
+    /** Completes the step's timeline, and says how long writes waited or failed, if any did. */
+    public synchronized String endStep() {
+        meter.recordReturns();
+        Duration delayed = fence.takeLongestWait();
+        if (!delayed.isZero()) {
+            // the gaps are counted between readings, and rounded down
+            meter.noteNamingGap(delayed.plusMillis(500).minus(INTERVAL));
+        }
+        StringBuilder text = new StringBuilder();
+        meter.takeGaps()
+                .forEach(
+                        (writes, gap) ->
+                                text.append(
+                                        "; %s waited or failed for about %d s"
+                                                .formatted(
+                                                        writes, gap.plus(INTERVAL).toSeconds())));
+        return text.toString();
+    }
+
+    /** Returns when no canary is under way any more. */
+    public void close() {
+        Runnable running;
+        synchronized (this) {
+            running = stop;
+            stop = null;
+        }
+        alarm.disarm();
+        if (running != null) {
+            running.run();
+            synchronized (this) {
+                recordDisturbances(List.copyOf(verdict.episodes().values()));
+                meter.recordReturns();
+                meter.countStillAbsent(alarm.hasHarm() ? verdict.suspects() : Set.of());
+                verdict = Verdict.HEALTHY;
+            }
+        }
+    }
+
+    private void read() {
+        try {
+            alarm.checkProcess();
+            if (maySkipReading()) {
+                return;
+            }
+            // taken first, so that a slow reading is judged by the step that it began in
+            Expectation during = expected;
+            long beganMs = observer.nowMs();
+            Set<String> fenced = new HashSet<>(fence.fencedNodes());
+            Reading reading = observer.cluster().observe(observer.addresses(), canaries());
+            fenced.addAll(fence.fencedNodes());
+            if (fence.hasDelayedWritesSince(beganMs)) {
+                reading = reading.withoutFailedNamingWrites();
+            }
+            judge(take(reading, fenced, during), reading, during);
+            listener.accept(reading);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (RuntimeException bug) {
+            // it would end the thread's schedule, and the upgrade would go on unwatched
+            List<String> found = List.of("the cluster cannot be watched: " + bug);
+            alarm.harmed(found, harm(found).notCausedBy(replaced));
+        }
+    }
+
+    private synchronized boolean maySkipReading() {
+        return step.onlyPrepares()
+                && !step.disturbsWrites()
+                && verdict.episodes().isEmpty()
+                && observer.nowMs() - verdict.atMs() < RARE_INTERVAL_MS;
+    }
+
+    private List<Canary> canaries() {
+        return Canary.ofWatcher(observer.file()).stream()
+                .filter(canary -> step.disturbsWrites() || canary.kind() == Canary.Kind.EPHEMERAL)
+                .toList();
+    }
+
+    private synchronized Verdict take(Reading reading, Set<String> fenced, Expectation during) {
+        long now = observer.nowMs();
+        meter.countAbsences(reading.without(fenced), during, now);
+        edits.check(reading, during);
+        Verdict earlier = verdict;
+        verdict = earlier.after(reading, now, during);
+        recordDisturbances(verdict.endedSince(earlier));
+        meter.sample(reading, verdict, now);
+        return verdict;
+    }
+
+    /** An instance that some nodes lack is harm only if its owner still has it in service. */
+    private void judge(Verdict now, Reading reading, Expectation during) {
+        Map<String, Liveness> suspects = new HashMap<>();
+        try {
+            suspects.putAll(observer.cluster().liveness(now.suspects(), reading.lists()));
+            suspects.values().removeIf(during::excusesDelay);
+        } catch (IOException unknown) {
+            // the next reading asks again, and the gate waits for an answer
+        }
+        List<String> found = now.harm(suspects);
+        if (found.isEmpty()) {
+            alarm.unharmed();
+        } else if (replaced.isEmpty() || now.implicates(replaced, suspects)) {
+            alarm.harmed(found, harm(found));
+        } else {
+            alarm.harmed(found, harm(found).notCausedBy(replaced));
+        }
+    }
+
+    private static StepFailedException harm(List<String> found) {
+        return new StepFailedException("the cluster took harm", found);
+    }
+
+    private void recordDisturbances(List<Verdict.Episode> ended) {
+        List<Verdict.Episode> notable = new ArrayList<>(ended);
+        notable.removeIf(
+                one ->
+                        one.symptom().kind() != Symptom.Kind.FAILED_WRITE
+                                && one.length().compareTo(REPLICATION) < 0);
+        if (!notable.isEmpty()) {
+            timeline.append(
+                    Event.of(
+                            notable.stream().mapToLong(Verdict.Episode::firstMs).min().orElse(0),
+                            Event.Kind.DISTURBANCE,
+                            String.join("\n", Verdict.describe(notable))));
+        }
+    }
+}

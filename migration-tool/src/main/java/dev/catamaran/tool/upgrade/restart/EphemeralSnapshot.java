@@ -1,0 +1,121 @@
+package dev.catamaran.tool.upgrade.restart;
+
+import dev.catamaran.registry.records.InstanceRecord;
+import dev.catamaran.tool.upgrade.Observer;
+import dev.catamaran.tool.upgrade.RestartClient;
+import dev.catamaran.tool.upgrade.Saved;
+import dev.catamaran.tool.upgrade.StepFailedException;
+import dev.catamaran.tool.upgrade.plan.Baseline;
+import dev.catamaran.tool.upgrade.plan.Edits;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The ephemeral instances that the driver registers again after a stop of all servers, before it
+ * admits clients.
+ */
+record EphemeralSnapshot(List<InstanceRecord> instances) {
+
+    private static final String CONSEQUENCE =
+            "consumers may miss instances until their next heartbeats";
+
+    /** A server that caches its users refuses every login in its first 5 s. */
+    private static final Duration REGISTRATION_LIMIT = Duration.ofSeconds(10);
+
+    /** Well within the 15 s after which an instance without heartbeats turns unhealthy. */
+    private static final Duration LISTING_LIMIT = Duration.ofSeconds(5);
+
+    static final Action SAVE = Action.whileServing("save-instances", EphemeralSnapshot::save);
+
+    static final Action RESTORE =
+            Action.always("restore-instances", EphemeralSnapshot::restoreSaved);
+
+    static final Action RESTORE_EDITS =
+            Action.always(
+                    "restore-edits",
+                    restart -> restart.gate().edits().restoreAfterOutage(restart.node()));
+
+    /** Saves none if no server can be read, which must not hold up a rollback. */
+    private static void save(Restart restart) throws IOException {
+        List<InstanceRecord> found = List.of();
+        for (String node : restart.facts().cluster().where(restart.facts().leaving().runs())) {
+            try {
+                found = readFrom(restart.observer(), node);
+                break;
+            } catch (IOException e) {
+                restart.warn(CONSEQUENCE + ": " + e.getMessage());
+            }
+        }
+        restart.job().store().save(Saved.INSTANCES, found.toArray(InstanceRecord[]::new));
+    }
+
+    private static void restoreSaved(Restart restart)
+            throws IOException, StepFailedException, InterruptedException {
+        Observer observer = restart.observer();
+        List<InstanceRecord> saved =
+                restart.job().store().read(Saved.INSTANCES).map(List::of).orElse(List.of());
+        // The fence of a killed run lapses. If clients have got in, the live instances are back.
+        if (!saved.isEmpty()
+                && restart.fence().renew()
+                && (restart.resumedAt() == Stage.SERVING
+                        || observer.inventory(restart.node()).registered().isEmpty())) {
+            new EphemeralSnapshot(saved).restore(observer, restart.node());
+        }
+        restart.job().store().save(Saved.INSTANCES, new InstanceRecord[0]);
+    }
+
+    /** Leaves out the instances of a Nacos server's gRPC clients, which would be listed twice. */
+    private static List<InstanceRecord> readFrom(Observer observer, String node)
+            throws IOException {
+        List<InstanceRecord> healthy =
+                observer.cluster().inventory(node).registered().stream()
+                        .filter(InstanceRecord::healthy)
+                        .toList();
+        RestartClient client = observer.cluster().restarts();
+        if (!observer.cluster().node(node).runsNacos2OrLater()
+                || client.connections(node).isEmpty()) {
+            return healthy;
+        }
+        Set<String> byHttp =
+                client.replicas(
+                        node,
+                        healthy.stream()
+                                .map(EphemeralSnapshot::clientId)
+                                .collect(Collectors.toSet()));
+        return healthy.stream().filter(one -> byHttp.contains(clientId(one))).toList();
+    }
+
+    private static String clientId(InstanceRecord instance) {
+        return instance.key().ip() + ":" + instance.key().port() + "#true";
+    }
+
+    /**
+     * Registers the instances, so that consumers do not replace their cached lists with half-filled
+     * ones.
+     */
+    private void restore(Observer observer, String node)
+            throws StepFailedException, InterruptedException {
+        Set<String> keys =
+                instances.stream()
+                        .filter(InstanceRecord::enabled)
+                        .map(one -> one.key().toString())
+                        .collect(Collectors.toSet());
+        Observer.Action register = () -> observer.cluster().restarts().register(node, instances);
+        Observer.Check listed =
+                observer.agreement(
+                        new Baseline(keys, Set.of(), Edits.NONE),
+                        reading ->
+                                reading.values().stream()
+                                                .allMatch(one -> one.ephemeral().containsAll(keys))
+                                        ? List.of()
+                                        : List.of("some are not listed yet"));
+        observer.awaitOrWarn(
+                "the ephemeral instances to be registered",
+                REGISTRATION_LIMIT, register.asCheck(),
+                CONSEQUENCE);
+        observer.awaitOrWarn("every server to list them", LISTING_LIMIT, listed, CONSEQUENCE);
+    }
+}

@@ -1,0 +1,226 @@
+package dev.catamaran.tool.upgrade.restart;
+
+import dev.catamaran.tool.upgrade.Mark;
+import dev.catamaran.tool.upgrade.Observer;
+import dev.catamaran.tool.upgrade.RunningJob;
+import dev.catamaran.tool.upgrade.StepFailedException;
+import dev.catamaran.tool.upgrade.plan.Software;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Pauses the expiry checks of Nacos servers, which otherwise delete live instances when a server
+ * comes or goes. A pause is recorded before it begins, so that any later run of the job ends it;
+ * checks that the operator has turned off are left alone.
+ */
+record ExpiryPause(Observer observer, RunningJob job) {
+
+    /** Short, because a run that is ending waits for it. */
+    private static final Duration RESTORE_LIMIT = Duration.ofSeconds(20);
+
+    /** Nacos looks for expired instances every 5 s. */
+    private static final Duration EXPIRY_ROUND = Duration.ofSeconds(6);
+
+    /** Stands in the job's list of paused servers for the switch that the cluster stores. */
+    private static final String CLUSTER = "the cluster";
+
+    /**
+     * Pauses all nodes by the stored switch, the only one that reaches a server while it starts. A
+     * starting Nacos 2.x loads the instances before it opens its HTTP port, hears no heartbeat
+     * meanwhile, and would tell the others that its share has expired.
+     */
+    static final Action PAUSE =
+            Action.always(
+                    "pause-expiry",
+                    restart -> restart.pause().beginForCluster());
+
+    /** An undo must not wait for a cluster that the harm keeps from writing. */
+    static final Action TRY_PAUSE =
+            Action.always("try-pause-expiry", restart -> restart.pause().beginIfPossible());
+
+    static final Action PAUSE_1X_PEERS =
+            Action.always(
+                    "pause-expiry-at-1x",
+                    restart -> restart.pause().begin(restart.facts().nacos1Peers()));
+
+    /**
+     * Has the server put the stored pause into a snapshot, which its successor loads at once. That
+     * one applies its raft log only when the leader has reached it, which can take over 15 s at a
+     * new IP address. Before 2.2, the same raft group also holds the records of 1.x.
+     */
+    static final Action SNAPSHOT =
+            Action.whileServing(
+                    "snapshot-pause", restart -> restart.pause().saveForNextStart(restart.node()));
+
+    static final Action INCLUDE_SERVER =
+            Action.always(
+                    "extend-pause",
+                    restart -> restart.pause().awaitIncluded(restart.node()));
+
+    static final Action RESUME = Action.always("resume-expiry", restart -> restart.pause().end());
+
+    /** Lets the resumed checks run once, so that the gate sees what they do. */
+    static final Action RESUME_AND_WATCH =
+            Action.always("resume-and-watch-expiry", restart -> restart.pause().endAndWatch());
+
+    /** Pauses running Nacos 1.x servers, each in its memory alone. */
+    void begin(List<String> servers) throws StepFailedException, InterruptedException {
+        for (String server : servers) {
+            observer.perform(
+                    server + " to pause its expiry checks",
+                    () -> {
+                        if (observer.cluster().checksAreOn(server)) {
+                            job.update(progress -> progress.withPaused(server, true));
+                            observer.cluster().setChecks(server, false);
+                            observer.say("paused the expiry checks of " + server);
+                        }
+                    });
+        }
+    }
+
+    private void beginForCluster() throws StepFailedException, InterruptedException {
+        observer.await("the cluster to pause its expiry checks", this::pauseCluster);
+    }
+
+    private void awaitIncluded(String server) throws StepFailedException, InterruptedException {
+        observer.perform(server + " to pause its expiry checks", () -> include(server));
+    }
+
+    private void beginIfPossible() throws StepFailedException, InterruptedException {
+        if (!isOnForCluster()) {
+            observer.awaitOrWarn(
+                    "the cluster to pause its expiry checks",
+                    EXPIRY_ROUND,
+                    this::pauseCluster,
+                    "the expiry checks may be running");
+        }
+    }
+
+    private List<String> pauseCluster() throws IOException {
+        List<String> nodes = answering();
+        if (observer.cluster().checksAreOn(nodes.get(0))) {
+            job.update(progress -> progress.withPaused(CLUSTER, true));
+            observer.cluster().storeChecks(nodes.get(0), false);
+            observer.say("paused the expiry checks of " + CLUSTER);
+        }
+        if (isOnForCluster()) {
+            setInMemory(nodes, false);
+        }
+        return List.of();
+    }
+
+    /** Nacos 2.2.0 to 2.4.0 never apply a stored switch, so each server gets it in memory too. */
+    private void setInMemory(List<String> nodes, boolean on) throws IOException {
+        for (String node : nodes) {
+            observer.cluster().setChecks(node, on);
+        }
+        Optional<String> replaced =
+                job.mark(Mark.NODE)
+                        .filter(node -> observer.cluster().node(node).problems().isEmpty());
+        if (replaced.isPresent()) {
+            observer.cluster().setChecks(replaced.get(), on);
+        }
+    }
+
+    private void saveForNextStart(String server) {
+        try {
+            observer.cluster().requestSnapshot(server);
+        } catch (IOException e) {
+            observer.warn(
+                    "the next server at %s may expire instances while it starts: %s"
+                            .formatted(server, e.getMessage()));
+        }
+    }
+
+    /** Extends the pause to a server that has started since it began. */
+    void include(String server) throws IOException {
+        if (isOnForCluster() || paused().contains(server)) {
+            observer.cluster().setChecks(server, false);
+        }
+    }
+
+    private boolean isOnForCluster() {
+        return paused().contains(CLUSTER);
+    }
+
+    private List<String> paused() {
+        return job.progress().pausedSwitches().stream()
+                .filter(entry -> !entry.startsWith(PushHold.PREFIX))
+                .toList();
+    }
+
+    boolean isOn() {
+        return !paused().isEmpty();
+    }
+
+    private void endAndWatch() throws IOException, StepFailedException, InterruptedException {
+        if (isOn()) {
+            end();
+            observer.pause(
+                    observer.file().times().settle().isZero() ? Duration.ZERO : EXPIRY_ROUND);
+        }
+    }
+
+    /** Restores every server that can be reached, and fails if one is left. */
+    void end() throws IOException, StepFailedException, InterruptedException {
+        List<String> paused = paused();
+        List<String> left = new ArrayList<>();
+        for (String server : paused) {
+            if (!observer.poll(
+                            server + " to resume its checks", RESTORE_LIMIT, () -> resume(server))
+                    .isEmpty()) {
+                left.add(server);
+            }
+        }
+        // only now, so that a broken journal keeps no server paused
+        for (String server : paused) {
+            job.update(progress -> progress.withPaused(server, left.contains(server)));
+        }
+        if (!left.isEmpty()) {
+            throw new StepFailedException(
+                    "the expiry checks of %s may still be paused. The next run restores them, and so does %s"
+                            .formatted(
+                                    String.join(", ", left),
+                                    left.contains(CLUSTER)
+                                            ? "setting Nacos's switch check to true"
+                                            : "a restart of the server"));
+        }
+    }
+
+    private List<String> resume(String server) throws IOException {
+        if (server.equals(CLUSTER)) {
+            return resumeCluster();
+        }
+        Software software = observer.cluster().node(server).software();
+        if (software != Software.CATAMARAN && software != Software.NACOS_2) {
+            observer.cluster().setChecks(server, true);
+            observer.say("resumed the expiry checks of " + server);
+        }
+        return List.of();
+    }
+
+    private List<String> resumeCluster() throws IOException {
+        if (paused().size() < job.progress().pausedSwitches().size()) {
+            // a server stores all the switches in its memory
+            return List.of("storing a switch now could hold the pushes for good");
+        }
+        List<String> nodes = answering();
+        observer.cluster().storeChecks(nodes.get(0), true);
+        setInMemory(nodes, true);
+        observer.say("resumed the expiry checks of " + CLUSTER);
+        return List.of();
+    }
+
+    /** The nodes that can store a switch. The one being replaced may be broken, and is left out. */
+    private List<String> answering() throws IOException {
+        String replaced = job.mark(Mark.NODE).orElse("");
+        List<String> nodes = observer.state().oldestFirstBesides(replaced);
+        if (nodes.isEmpty()) {
+            throw new IOException("no other node answers");
+        }
+        return nodes;
+    }
+}

@@ -1,0 +1,112 @@
+package dev.catamaran.tool.upgrade.restart;
+
+import dev.catamaran.tool.upgrade.Observer;
+import dev.catamaran.tool.upgrade.RestartClient;
+import dev.catamaran.tool.upgrade.RunningJob;
+import dev.catamaran.tool.upgrade.StepFailedException;
+import dev.catamaran.tool.upgrade.TrafficControl;
+import dev.catamaran.tool.upgrade.plan.Software;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Holds the pushes of Nacos 2.x and 3.x servers. That also freezes the lists that they serve, so
+ * every consumer keeps its last list. A hold that stayed would stop service discovery, so it is
+ * recorded first, and each node is told to end it by itself.
+ */
+record PushHold(Observer observer, RunningJob job, TrafficControl traffic) {
+
+    /** Begins this class's entries in {@link JobProgress#paused}. */
+    static final String PREFIX = "pushes of ";
+
+    private static final Duration LIMIT = Duration.ofSeconds(10);
+
+    private RestartClient client() {
+        return observer.cluster().restarts();
+    }
+
+    /** The servers whose pushes this job may be holding. */
+    List<String> servers() {
+        return job.progress().paused().stream()
+                .filter(entry -> entry.startsWith(PREFIX))
+                .map(entry -> entry.substring(PREFIX.length()))
+                .toList();
+    }
+
+    /** Returns false, and holds nothing, if a node cannot end the hold by itself. */
+    boolean begin(List<String> servers)
+            throws IOException, StepFailedException, InterruptedException {
+        for (String server : servers) {
+            // pushes that the operator has turned off stay off
+            if (observer.retry(
+                    "the switches of " + server, LIMIT, () -> client().pushesAreOn(server))) {
+                if (!setTimer(server)) {
+                    end();
+                    return false;
+                }
+                job.update(progress -> progress.withPaused(PREFIX + server, true));
+            }
+        }
+        for (String server : servers()) {
+            observer.await(server + " to hold its pushes", LIMIT, () -> set(server, false));
+        }
+        return true;
+    }
+
+    /** Gives the hold another {@link TrafficControl#TIMEOUT}. */
+    void extend() throws StepFailedException, InterruptedException {
+        for (String server : servers()) {
+            if (runs(server)) {
+                setTimer(server);
+            }
+        }
+    }
+
+    private boolean setTimer(String server) throws StepFailedException, InterruptedException {
+        return observer.retry(
+                "a timer on " + server,
+                LIMIT,
+                () -> traffic.sendLater(server, client().requestToResumePushes(server)));
+    }
+
+    private List<String> set(String server, boolean on) throws IOException {
+        client().setPushes(server, on);
+        return List.of();
+    }
+
+    private boolean runs(String server) {
+        return !observer.cluster().node(server).runs(Software.NONE);
+    }
+
+    /** Resumes the pushes at every server before it reports one that has failed. */
+    void end() throws IOException, StepFailedException, InterruptedException {
+        List<String> resumed = new ArrayList<>();
+        List<String> problems = new ArrayList<>();
+        for (String server : servers()) {
+            // the switch is in memory, so it ends with the server
+            if (!problems.addAll(
+                    observer.poll(
+                            server + " to resume its pushes",
+                            LIMIT,
+                            () -> runs(server) ? set(server, true) : List.of()))) {
+                resumed.add(server);
+            }
+        }
+        for (String server : resumed) {
+            try {
+                traffic.sendLater(server, "");
+            } catch (IOException e) {
+                // the timer then sets a switch that is already on
+            }
+            job.update(progress -> progress.withPaused(PREFIX + server, false));
+        }
+        if (!problems.isEmpty()) {
+            throw new StepFailedException(
+                    "the pushes of %s may still be held. Their nodes resume them within a minute; check the switch pushEnabled then"
+                            .formatted(String.join(", ", servers())),
+                    problems);
+        }
+    }
+}

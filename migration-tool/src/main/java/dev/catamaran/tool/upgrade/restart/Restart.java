@@ -1,0 +1,68 @@
+package dev.catamaran.tool.upgrade.restart;
+import dev.catamaran.tool.upgrade.ClusterClient;
+
+import dev.catamaran.tool.upgrade.ClientFence;
+import dev.catamaran.tool.upgrade.Observer;
+import dev.catamaran.tool.upgrade.RestartClient;
+import dev.catamaran.tool.upgrade.RunningJob;
+import dev.catamaran.tool.upgrade.StepFailedException;
+import dev.catamaran.tool.upgrade.file.CommandName;
+import dev.catamaran.tool.upgrade.gate.Gate;
+import dev.catamaran.tool.upgrade.gate.Watcher;
+import dev.catamaran.tool.upgrade.plan.Step;
+import dev.catamaran.tool.upgrade.settings.TemporarySettings;
+import java.io.IOException;
+import java.time.Duration;
+
+/** A restart under way: its facts, and the means with which its actions work. */
+record Restart(
+        RestartFacts facts,
+        Stage resumedAt,
+        Observer observer,
+        RunningJob job,
+        Gate gate,
+        Watcher watcher,
+        ClientFence fence,
+        ConnectionDrain drain,
+        TemporarySettings settings) {
+
+    String node() {
+        return facts.node();
+    }
+
+    Step step() {
+        return facts.step();
+    }
+
+    RestartClient client() {
+        return observer.cluster().restarts();
+    }
+
+    ExpiryPause pause() {
+        return new ExpiryPause(observer, job);
+    }
+
+    ClusterClient cluster() {
+        return observer.cluster();
+    }
+
+    void await(String what, Observer.Check check) throws StepFailedException, InterruptedException {
+        observer.await(what, check);
+    }
+
+    void warn(String problem) {
+        observer.warn(problem);
+    }
+
+    long nowMs() {
+        return observer.nowMs();
+    }
+
+    void pauseUntil(long timeMs) throws StepFailedException, InterruptedException {
+        observer.pause(Duration.ofMillis(timeMs - nowMs()));
+    }
+
+    void once(CommandName command) throws IOException, StepFailedException, InterruptedException {
+        job.once(command, node());
+    }
+}

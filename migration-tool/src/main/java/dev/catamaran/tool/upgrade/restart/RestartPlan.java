@@ -1,0 +1,251 @@
+package dev.catamaran.tool.upgrade.restart;
+import dev.catamaran.tool.upgrade.plan.NodeState;
+
+import static dev.catamaran.tool.upgrade.restart.RestartFacts.Condition.COMPANION;
+import static dev.catamaran.tool.upgrade.restart.RestartFacts.Condition.CONFIGS;
+import static dev.catamaran.tool.upgrade.restart.RestartFacts.Condition.PACKET_FILTER;
+import static dev.catamaran.tool.upgrade.restart.RestartFacts.Purpose.ROLLBACK;
+import static dev.catamaran.tool.upgrade.restart.RestartFacts.Purpose.UNDO;
+import static dev.catamaran.tool.upgrade.restart.RestartFacts.Purpose.UPGRADE;
+import static java.util.function.Predicate.not;
+
+import dev.catamaran.tool.release.NacosReleases;
+import dev.catamaran.tool.upgrade.file.CommandName;
+import dev.catamaran.tool.upgrade.plan.Software;
+import dev.catamaran.tool.upgrade.plan.Step;
+import dev.catamaran.tool.upgrade.restart.RestartFacts.Condition;
+import dev.catamaran.tool.upgrade.restart.RestartFacts.Purpose;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * Decides which actions a restart has. Pure. The test resources have the resulting list for each
+ * kind of restart, and docs/tool/restart.md explains each action.
+ */
+final class RestartPlan {
+
+    private final RestartFacts facts;
+    private final Step step;
+    private final List<Action> actions = new ArrayList<>();
+
+    private RestartPlan(RestartFacts facts) {
+        this.facts = facts;
+        this.step = facts.step();
+    }
+
+    static List<Action> of(RestartFacts facts) {
+        RestartPlan plan = new RestartPlan(facts);
+        switch (facts.step().kind()) {
+            case REPLACE, RETURN -> plan.restartSingleServer();
+            case RESTORE -> plan.restartAllServers();
+            default -> plan.restartOneOfACluster();
+        }
+        plan.addIf(facts.is(UNDO), Action.command(CommandName.AFTER_NODE, Stage.STARTED));
+        return List.copyOf(plan.actions);
+    }
+
+    private void restartOneOfACluster() {
+        boolean upgradesToMember = facts.is(UPGRADE) && facts.coming().isMember();
+        boolean leaves3x = step.crossesTo3x() && goesBack();
+        boolean routesConfigs = facts.has(COMPANION) && step.kind() == Step.Kind.CATAMARAN;
+
+        addIf(step.crossesTo3x(), ConfigRouting.RELOAD_2X);
+        addIf(upgradesToMember, MemberSnapshot.SHORTEN_RAFT_LOGS);
+        backUp();
+        addIf(routesConfigs && facts.stopsLastNacos1(), ConfigRouting.TO_COMPANION);
+        add(pauseExpiry(), Action.command(CommandName.BEFORE_NODE, Stage.STOPPED));
+        addIf(leaves3x, DefaultNamespace.CARRY_BACK_AT_PEER);
+        leave();
+        changeData();
+        start();
+        addIf(upgradesToMember, MemberSnapshot.AWAIT_RECORDS, Readiness.AWAIT_SERVING);
+        addIf(upgradesToMember && routesConfigs, ConfigRouting.RELOAD_COMPANION);
+        catchUp();
+        admit();
+        addIf(!step.isStaged() && !facts.is(Purpose.RESTART), DoubleWrite.KEEP_CLOSED);
+        addIf(
+                !step.isStaged() && facts.leaving().is(Software.NACOS_3) && goesBack(),
+                DefaultNamespace.CARRY_BACK);
+        add(facts.is(UNDO) ? ExpiryPause.RESUME : ExpiryPause.RESUME_AND_WATCH);
+        addIf(routesConfigs && facts.is(UNDO), ConfigRouting.FROM_COMPANION);
+    }
+
+    private Action pauseExpiry() {
+        if (facts.leaving().is(Software.NACOS_1) || facts.coming().is(Software.NACOS_1)) {
+            return ExpiryPause.PAUSE_1X_PEERS;
+        }
+        return facts.is(UNDO) ? ExpiryPause.TRY_PAUSE : ExpiryPause.PAUSE;
+    }
+
+    /** An undo does only what is quick, since the server that leaves is doing harm. */
+    private void leave() {
+        boolean isMember = facts.leaving().isMember();
+        boolean careful = !facts.is(UNDO);
+        boolean keepsPauseApart = facts.cluster().node(facts.node()).runsRelease(not(NacosReleases::reads1xStore));
+
+        add(ClientAccess.CLOSE);
+        addIf(facts.has(CONFIGS), CatchUp.NOTE_CONFIGS);
+        addIf(careful && isMember, LeaderTransfer.OFF_MEMBER);
+        addIf(careful && clientsWillChangeToGrpcWrites(), LeaderTransfer.BEFORE_CLIENTS);
+        add(goesBack() ? ConnectionDrain.TRY_MOVE_CLIENTS : ConnectionDrain.MOVE_CLIENTS);
+        add(Membership.LOWER_THRESHOLD);
+        addIf(careful && isMember, LeaderTransfer.AWAIT_LOOKUP);
+        addIf(careful && keepsPauseApart, ExpiryPause.SNAPSHOT);
+        addIf(careful, Readiness.AWAIT_PEERS);
+        add(Membership.ISOLATE);
+        // a member hands over its last writes and its raft groups by itself
+        addIf(!isMember, LeaderTransfer.HAND_OVER);
+        add(ServerProcess.STOP);
+        // without a refusal, the peers would only begin their count of failures anew
+        addIf(
+                facts.has(Condition.STOPPED_ADDRESS_REFUSES) && facts.leaving().isNacos2OrLater(),
+                Membership.REPORT_STOP);
+        add(ConnectionDrain.FINISH);
+    }
+
+    /** Whether this server takes persistent writes only over HTTP, and another also over gRPC. */
+    private boolean clientsWillChangeToGrpcWrites() {
+        Predicate<NodeState> overHttp = node -> node.runsRelease(not(NacosReleases::takesPersistentWritesOverGrpc));
+        return overHttp.test(facts.cluster().node(facts.node())) && !facts.cluster().where(not(overHttp)).isEmpty();
+    }
+
+    private void changeData() {
+        if (facts.is(UNDO)) {
+            add(UndoGuard.REQUIRE_RETURN);
+            addIf(facts.coming().is(Software.NACOS_1), UndoGuard.PREPARE_NACOS1);
+            addIf(
+                    facts.coming().isMember(),
+                    Action.command(CommandName.PREPARE_RETURN, Stage.STOPPED));
+        } else if (step.isStaged()) {
+            step.whileStopped().forEach(command -> add(Action.command(command, Stage.STOPPED)));
+        } else {
+            addIf(facts.is(UPGRADE), Action.command(CommandName.PREPARE_NEW, Stage.STOPPED));
+        }
+    }
+
+    private void start() {
+        add(
+                switch (facts.coming().software()) {
+                    case CATAMARAN -> ClientAccess.OPEN_FOR_MEMBER;
+                    case NACOS_1 -> ClientAccess.CLOSE_HTTP;
+                    case NACOS_3 -> Membership.CLOSE_FOR_3X_START;
+                    default -> Membership.CLOSE_FOR_START;
+                });
+        addIf(
+                facts.has(CONFIGS) && facts.coming().start() == CommandName.START_NACOS2,
+                ConfigRouting.AVOID_UPSTREAM);
+        add(ServerProcess.START);
+        addIf(facts.coming().isNacos2OrLater(), Membership.JOIN);
+        add(ServerProcess.AWAIT_ANSWER, Membership.RESTORE_THRESHOLD);
+        follow();
+        // a deleted pod returns by itself, but only this command resumes what its stop has paused
+        addIf(facts.is(Purpose.RESTART), Action.command(CommandName.START_SAME, Stage.STARTED));
+    }
+
+    private void follow() {
+        addIf(!facts.is(UNDO), ServerProcess.NOTE_ANSWER);
+        add(ServerProcess.FOLLOW);
+    }
+
+    /** A member needs none of this, because it refuses what it cannot answer yet. */
+    private void catchUp() {
+        if (facts.coming().isMember()) {
+            add(Readiness.AWAIT_READY);
+            return;
+        }
+        addIf(facts.coming().is(Software.NACOS_1), Nacos1Return.LEAVE_OLD_RAFT);
+        addIf(
+                facts.coming().isNacos2OrLater(),
+                Membership.INTRODUCE_PEERS,
+                ClientAccess.OPEN_TO_PEERS);
+        add(Readiness.RELOAD_UNTIL_READY, ExpiryPause.INCLUDE_SERVER, CatchUp.AWAIT);
+    }
+
+    private void admit() {
+        boolean isNacos = !facts.coming().isMember();
+        boolean keepsTokens =
+                facts.is(Purpose.RESTART)
+                        ? !facts.has(Condition.NEW_TOKEN_SECRET)
+                        : facts.is(UPGRADE) && !step.isStaged();
+
+        addIf(keepsTokens, Readiness.REQUIRE_TOKENS);
+        addIf(!goesBack(), Readiness.REQUIRE_FINGERPRINT);
+        addIf(facts.has(CONFIGS) && step.kind() == Step.Kind.NACOS2, ConfigRouting.ALLOW_UPSTREAM);
+        // a packet filter could refuse the platform's probe, so it opens first
+        addIf(isNacos && facts.has(PACKET_FILTER), ClientAccess.ADMIT);
+        addIf(isNacos, awaitProbes());
+        addIf(isNacos && !facts.has(PACKET_FILTER), ClientAccess.ADMIT);
+        add(Readiness.SETTLE);
+    }
+
+    private void restartSingleServer() {
+        // only a packet filter opens by itself if the driver dies, and clients have no other server
+        boolean closes = facts.has(PACKET_FILTER);
+        boolean carriesBack = facts.is(ROLLBACK) || facts.has(Condition.TARGET_SERVED);
+
+        backUp();
+        addIf(facts.is(ROLLBACK), Action.command(CommandName.CHECK_NODE, Stage.STOPPED));
+        add(Action.command(CommandName.BEFORE_NODE, Stage.STOPPED));
+        addIf(facts.is(ROLLBACK), SingleServerData.SAVE_CONTENT);
+        addIf(closes && !facts.is(UNDO), EphemeralSnapshot.SAVE);
+        addIf(closes, ClientAccess.CLOSE);
+        addIf(facts.is(UPGRADE), SingleServerData.SAVE_RECORDS);
+        addIf(facts.is(ROLLBACK), SingleServerData.TRY_SAVE_RECORDS);
+        add(Outage.BEGIN, ServerProcess.STOP);
+        addIf(facts.is(UPGRADE), Action.command(CommandName.PREPARE_NEW, Stage.STOPPED));
+        addIf(carriesBack, SingleServerData.RETURN_DERBY);
+        addIf(
+                facts.has(Condition.TARGET_STARTED),
+                carriesBack
+                        ? SingleServerData.RETURN_RECORDS
+                        : SingleServerData.TRY_RETURN_RECORDS);
+        add(ServerProcess.START, ServerProcess.AWAIT_ANSWER);
+        follow();
+        add(Readiness.AWAIT_SERVING);
+        addIf(carriesBack && facts.leaving().is(Software.NACOS_3), DefaultNamespace.CARRY_BACK);
+        addIf(carriesBack, SingleServerData.VERIFY_RECORDS);
+        addIf(closes, EphemeralSnapshot.RESTORE, ClientAccess.ADMIT);
+        add(Outage.END);
+        addIf(facts.is(ROLLBACK), SingleServerData.RELEASE_OLD_JOB);
+        add(Readiness.AWAIT_READY, CatchUp.REFRESH_LISTS, EphemeralSnapshot.RESTORE_EDITS);
+        addIf(facts.is(UPGRADE), Readiness.REQUIRE_FINGERPRINT);
+        add(awaitProbes(), Readiness.SETTLE);
+    }
+
+    private void restartAllServers() {
+        add(Restoration.CHECK_NODES, EphemeralSnapshot.SAVE, Outage.BEGIN);
+        add(Restoration.STOP_MEMBERS, Restoration.COPY_RECORDS, Restoration.START_SERVERS);
+        add(Readiness.AWAIT_SERVING, Restoration.AWAIT_RAFT, EphemeralSnapshot.RESTORE);
+        add(Restoration.ADMIT_CLIENTS, Outage.END, EphemeralSnapshot.RESTORE_EDITS);
+    }
+
+    private void backUp() {
+        if (facts.is(UPGRADE) && step.kind() != Step.Kind.NACOS2) {
+            add(Action.command(CommandName.BACKUP_RUNNING, Stage.SERVING));
+            // an undone Nacos 3 has left copies of configs, which have fallen behind since
+            addIf(
+                    step.number() <= 1 && step.crossesTo3x() && facts.has(Condition.MYSQL),
+                    Action.command(CommandName.SCHEMA, Stage.SERVING));
+        }
+    }
+
+    private Action awaitProbes() {
+        return goesBack() ? Readiness.TRY_AWAIT_PROBES : Readiness.AWAIT_PROBES;
+    }
+
+    /** A server that is taken back may be broken, so some failures are then only warnings. */
+    private boolean goesBack() {
+        return facts.is(UNDO) || facts.is(ROLLBACK);
+    }
+
+    private void add(Action... next) {
+        actions.addAll(List.of(next));
+    }
+
+    private void addIf(boolean needed, Action... next) {
+        if (needed) {
+            add(next);
+        }
+    }
+}

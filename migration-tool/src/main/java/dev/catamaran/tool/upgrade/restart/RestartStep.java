@@ -1,0 +1,231 @@
+package dev.catamaran.tool.upgrade.restart;
+
+import dev.catamaran.judgement.Phase;
+import dev.catamaran.tool.companion.SecurityNotes;
+import dev.catamaran.tool.upgrade.JobProgress;
+import dev.catamaran.tool.upgrade.Mark;
+import dev.catamaran.tool.upgrade.Observer;
+import dev.catamaran.tool.upgrade.RunningJob;
+import dev.catamaran.tool.upgrade.StepFailedException;
+import dev.catamaran.tool.upgrade.file.CommandName;
+import dev.catamaran.tool.upgrade.file.UpgradeFile;
+import dev.catamaran.tool.upgrade.gate.Gate;
+import dev.catamaran.tool.upgrade.gate.Watcher;
+import dev.catamaran.tool.upgrade.plan.ClusterState;
+import dev.catamaran.tool.upgrade.plan.NodeState;
+import dev.catamaran.tool.upgrade.plan.Software;
+import dev.catamaran.tool.upgrade.plan.Step;
+import dev.catamaran.tool.upgrade.restart.RestartFacts.Condition;
+import dev.catamaran.tool.upgrade.restart.RestartFacts.Purpose;
+import dev.catamaran.tool.upgrade.watch.Expectation;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/**
+ * A step that restarts a server, or its undo. This chooses the node, waits until it may be stopped,
+ * and finds the facts and the stage for the {@link RestartRunner}.
+ */
+public record RestartStep(
+        Observer observer, RunningJob job, Gate gate, Watcher watcher, RestartRunner runner) {
+
+    /** Takes the current step. */
+    public void run() throws IOException, StepFailedException, InterruptedException {
+        if (job.step().kind() == Step.Kind.RESTORE) {
+            watcher.expect(Expectation.OUTAGE);
+            gate.takeBaselineFromAnyNode();
+            runner.run(
+                    facts(observer.addresses().get(0), observer.state()),
+                    job.has(Mark.ALL_STOPPED) ? Stage.STOPPED : Stage.SERVING);
+        } else if (job.has(Mark.NODE) || chooseNode()) {
+            restart(job.mark(Mark.NODE).orElseThrow());
+        }
+    }
+
+    /**
+     * Takes the current step back, and returns what runs again.
+     *
+     * @param announce takes what is about to happen
+     * @throws StepFailedException.NoReturn if that would do more harm
+     */
+    public String undo(Consumer<String> announce)
+            throws IOException, StepFailedException, InterruptedException {
+        String node = job.mark(Mark.NODE).orElseThrow();
+        if (!job.hasRun(leaving().stop(), node)) {
+            UndoGuard.requireStop(observer, job, gate, node);
+        }
+        announce.accept("stopping " + leaving().title() + " at " + node);
+        watcher.expect(Expectation.replacing(node, Duration.ZERO));
+        ClusterState cluster = observer.state();
+        runner.run(facts(node, cluster), stage(cluster.node(node)));
+        return "%s runs %s again".formatted(node, coming().title());
+    }
+
+    /**
+     * Whether there is anything to undo. A stop that has failed may still have ended its server.
+     */
+    public boolean hasStoppedServer() {
+        CommandName stop = ManagedServer.earlier(job.step()).stop();
+        String node = job.mark(Mark.NODE).orElse("");
+        return job.hasRun(stop, node)
+                || (job.hasBegun(stop, node) && observer.cluster().node(node).runs(Software.NONE));
+    }
+
+    private Purpose purpose() {
+        if (job.has(Mark.UNDOING)) {
+            return Purpose.UNDO;
+        }
+        if (job.progress().restarts()) {
+            return Purpose.RESTART;
+        }
+        return job.progress().rollback() ? Purpose.ROLLBACK : Purpose.UPGRADE;
+    }
+
+    private ManagedServer leaving() {
+        return purpose() == Purpose.UPGRADE
+                ? ManagedServer.earlier(job.step())
+                : ManagedServer.later(job.step());
+    }
+
+    private ManagedServer coming() {
+        return purpose() == Purpose.UPGRADE
+                ? ManagedServer.later(job.step())
+                : ManagedServer.earlier(job.step());
+    }
+
+    /** Returns false if no node is left. */
+    private boolean chooseNode() throws IOException, StepFailedException, InterruptedException {
+        List<String> done =
+                job.progress().done().stream().map(JobProgress.StepResult::node).toList();
+        Predicate<NodeState> due =
+                purpose() == Purpose.RESTART
+                        ? one -> !done.contains(one.address())
+                        : leaving().runs();
+        ClusterState cluster =
+                observer.awaitState(
+                        "every node to be ready",
+                        now -> obstacles(now, now.nextToReplace(due).orElse("")));
+        Optional<String> node = cluster.nextToReplace(due);
+        if (node.isEmpty() || purpose() != Purpose.ROLLBACK) {
+            gate.takeBaseline();
+        }
+        if (node.isPresent()) {
+            if (job.step().swapsForward()) {
+                job.set(Mark.FROM, cluster.node(node.get()).version());
+            }
+            job.set(Mark.NODE, node.get());
+        }
+        return node.isPresent();
+    }
+
+    /**
+     * Why this node must not be stopped now. One that is restarted as a repair need not be well.
+     */
+    private List<String> obstacles(ClusterState cluster, String node) {
+        Step step = job.step();
+        if (purpose() == Purpose.ROLLBACK || (purpose() == Purpose.RESTART && job.has(Mark.NODE))) {
+            return cluster.unreadyBesides(node);
+        }
+        List<String> obstacles = new ArrayList<>(gate.unready(step, cluster));
+        if (step.kind() == Step.Kind.NACOS2) {
+            obstacles.addAll(cluster.membersNotIn(Set.of(Phase.FINALIZED)));
+        } else if (step.kind() == Step.Kind.CATAMARAN) {
+            cluster.hold().ifPresent(obstacles::add);
+            if (obstacles.isEmpty() && cluster.running(Software.NACOS_1).size() == 1) {
+                obstacles.addAll(ConfigRouting.membersWithoutCompanion(observer, cluster));
+            }
+        }
+        return obstacles;
+    }
+
+    private void restart(String node)
+            throws IOException, StepFailedException, InterruptedException {
+        watcher.expect(Expectation.replacing(node, Duration.ZERO));
+        gate.takeBaselineFromAnyNode();
+        if (job.has(Mark.FAILED)) {
+            // the operator has probably corrected the setting since
+            beginAnew(node);
+        }
+        ClusterState cluster =
+                observer.awaitState(
+                        "every node to be ready",
+                        now -> mustStop(now.node(node)) ? obstacles(now, node) : List.of());
+        if (mustStop(cluster.node(node))) {
+            beginAnew(node);
+        } else if (cluster.node(node).runs(Software.NONE) && job.has(Mark.ANSWERED)) {
+            // the new server has ended since an earlier run started it
+            job.forget(List.of(coming().start()), node);
+        }
+        if (job.step().kind() == Step.Kind.RETURN
+                && (mustStop(cluster.node(node)) || SingleServerData.wasUpgraded(job))) {
+            job.set(Mark.TARGET_STARTED);
+        }
+        RestartFacts facts = facts(node, cluster);
+        if (facts.stopsLastNacos1()) {
+            watcher.expect(Expectation.replacing(node, job.writeGap()));
+            observer.say("this is the last Nacos 1.x server: persistent writes may wait for about %d s"
+                                    .formatted(job.writeGap().toSeconds()));
+        }
+        try {
+            runner.run(facts, stage(cluster.node(node)));
+        } catch (StepFailedException failed) {
+            if (purpose() != Purpose.RESTART) {
+                throw failed;
+            }
+            job.set(Mark.FAILED);
+            throw new StepFailedException(
+                    "%s\nNo other server was touched in this step. Correct the settings of %s; the next run restarts it first"
+                            .formatted(failed.getMessage(), node));
+        }
+    }
+
+    /** The server that leaves may have been started again since an earlier run stopped it. */
+    private boolean mustStop(NodeState node) {
+        return purpose() == Purpose.RESTART
+                ? !job.hasRun(leaving().stop(), node.address())
+                : leaving().runs().test(node);
+    }
+
+    private void beginAnew(String node) throws IOException {
+        job.forgetCommands(node);
+        job.clear(Mark.ANSWERED, Mark.STOPPED_AT, Mark.OUTAGE, Mark.LAST_WRITE, Mark.FAILED);
+    }
+
+    /** Uses only marks that every release has written, so it also resumes their jobs. */
+    private Stage stage(NodeState node) {
+        boolean stopped = job.hasRun(leaving().stop(), node.address());
+        if (!stopped && leaving().runs().test(node)) {
+            return Stage.SERVING;
+        }
+        if (coming().runs().test(node) && (stopped || purpose() != Purpose.UNDO)) {
+            return Stage.STARTED;
+        }
+        return job.hasBegun(leaving().stop(), node.address()) ? Stage.STOPPED : Stage.DOWN;
+    }
+
+    private RestartFacts facts(String node, ClusterState cluster) {
+        UpgradeFile file = observer.file();
+        boolean undoesStart = purpose() == Purpose.UNDO && job.hasBegun(leaving().start(), node);
+        Set<Condition> conditions = EnumSet.allOf(Condition.class);
+        conditions.removeIf(
+                condition ->
+                        !switch (condition) {
+                            case PACKET_FILTER -> file.packetFilter();
+                            case STOPPED_ADDRESS_REFUSES -> job.inspector().refusesWhileStopped();
+                            case CONFIGS -> file.hasConfigs();
+                            case COMPANION -> file.companion().isPresent();
+                            case MYSQL -> job.usesMysql();
+                            case NEW_TOKEN_SECRET -> gate.accepts(SecurityNotes.SECRET_CHANGED);
+                            case TARGET_STARTED -> undoesStart || job.has(Mark.TARGET_STARTED);
+                            case TARGET_SERVED -> job.has(Mark.UNDO_CARRIES);
+                        });
+        return new RestartFacts(
+                job.step(), purpose(), node, leaving(), coming(), cluster, conditions);
+    }
+}

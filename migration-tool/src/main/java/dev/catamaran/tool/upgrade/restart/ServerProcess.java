@@ -1,0 +1,83 @@
+package dev.catamaran.tool.upgrade.restart;
+
+import dev.catamaran.tool.upgrade.Mark;
+import dev.catamaran.tool.upgrade.Observer;
+import dev.catamaran.tool.upgrade.RunningJob;
+import dev.catamaran.tool.upgrade.StepFailedException;
+import dev.catamaran.tool.upgrade.file.CommandName;
+import dev.catamaran.tool.upgrade.plan.NodeState;
+import dev.catamaran.tool.upgrade.plan.Software;
+import java.io.IOException;
+import java.util.List;
+
+/** Stops and starts the server's process. */
+final class ServerProcess {
+
+    static final Action STOP =
+            Action.untilStarted(
+                    "stop",
+                    restart -> {
+                        stop(restart, restart.facts().leaving(), restart.node());
+                        restart.settings().serverStopped(restart.node());
+                    });
+
+    static final Action START = Action.untilStarted("start", ServerProcess::start);
+
+    static final Action AWAIT_ANSWER =
+            Action.untilStarted("await-answer", ServerProcess::awaitAnswer);
+
+    /** From now on, the server may have taken its home over and acknowledged writes. */
+    static final Action NOTE_ANSWER =
+            Action.always("note-answer", restart -> restart.job().set(Mark.ANSWERED));
+
+    static final Action FOLLOW =
+            Action.always(
+                    "follow-process",
+                    restart -> {
+                        CommandName start = restart.facts().coming().start();
+                        restart.job().finishStart(start, restart.node());
+                        restart.watcher().alarm().follow(start, restart.node());
+                    });
+
+    private ServerProcess() {}
+
+    /** Stops a server, and waits until it no longer answers. */
+    static void stop(Restart restart, ManagedServer server, String address)
+            throws IOException, StepFailedException, InterruptedException {
+        Observer observer = restart.observer();
+        Observer.Check silent =
+                () -> {
+                    NodeState node = observer.cluster().node(address);
+                    return server.runs().test(node) || node.runs(Software.UNKNOWN)
+                            ? List.of("it still answers. Does a supervisor restart it?")
+                            : List.of();
+                };
+        RunningJob.Work stop =
+                () -> {
+                    boolean answers = !observer.cluster().node(address).runs(Software.NONE);
+                    restart.job().stopIfRunning(server.stop(), address, answers);
+                    String what = "%s to stop at %s".formatted(server.title(), address);
+                    observer.await(what, observer.file().times().command(), silent);
+                };
+        restart.job().once(server.stop(), address, stop);
+    }
+
+    static void start(Restart restart)
+            throws IOException, StepFailedException, InterruptedException {
+        ManagedServer server = restart.facts().coming();
+        restart.job().start(server.start(), server.stop(), restart.node(), answers(restart));
+        // a new container or pod has no rules yet
+        restart.fence().renew();
+        restart.watcher().alarm().follow(server.start(), restart.node());
+    }
+
+    static void awaitAnswer(Restart restart)
+            throws IOException, StepFailedException, InterruptedException {
+        restart.job()
+                .awaitStart(restart.facts().coming().start(), restart.node(), answers(restart));
+    }
+
+    static Observer.Check answers(Restart restart) {
+        return restart.facts().coming().answersAt(restart.observer(), restart.node());
+    }
+}

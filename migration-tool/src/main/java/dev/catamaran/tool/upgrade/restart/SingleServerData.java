@@ -1,0 +1,245 @@
+package dev.catamaran.tool.upgrade.restart;
+
+import dev.catamaran.registry.digest.RegistryTable;
+import dev.catamaran.tool.release.NacosReleases;
+import dev.catamaran.tool.upgrade.Canary;
+import dev.catamaran.tool.upgrade.ClusterClient;
+import dev.catamaran.tool.upgrade.Mark;
+import dev.catamaran.tool.upgrade.Observer;
+import dev.catamaran.tool.upgrade.RunningJob;
+import dev.catamaran.tool.upgrade.StepFailedException;
+import dev.catamaran.tool.upgrade.file.CommandName;
+import dev.catamaran.tool.upgrade.gate.ContentGate;
+import dev.catamaran.tool.upgrade.gate.Gate;
+import dev.catamaran.tool.upgrade.node.StartupProgress;
+import dev.catamaran.tool.upgrade.plan.Baseline;
+import dev.catamaran.tool.upgrade.plan.Inventory;
+import dev.catamaran.tool.upgrade.plan.RecordChanges;
+import dev.catamaran.tool.upgrade.plan.Step;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Takes a single server's data to the next release and back. Its records are read from the files of
+ * the stopped server, and written before the next one starts, so that no client's write can come in
+ * between. A reading through the API serves only where the files cannot.
+ */
+final class SingleServerData {
+
+    private static final Duration READ_LIMIT = Duration.ofSeconds(10);
+
+    private static final String NOT_RETURNED =
+            "the records could not return through the files, so persistent writes of the seconds around the restart may be missing. catamaran migrate --from can read the stopped server's data";
+
+    /** The exit code of a Catamaran that does not know an action of {@code upgrade home}. */
+    private static final int WRONG_USAGE = 2;
+
+    /** For Nacos 1.3.1 and 1.3.2, whose files lack the records. */
+    static final Action SAVE_RECORDS =
+            Action.untilStopped(
+                    "save-records",
+                    SingleServerData::saveBeforeUpgrade);
+
+    static final Action TRY_SAVE_RECORDS =
+            Action.whileServing("save-records", SingleServerData::saveBeforeReturn)
+                    .orWarn(
+                            restart ->
+                                    "the records that return from the server's files cannot be"
+                                            + " verified");
+
+    static final Action SAVE_CONTENT =
+            Action.untilStopped("save-content", SingleServerData::saveContent);
+
+    /** The database of a server that has never worked may be the fault. */
+    static final Action RETURN_DERBY =
+            Action.untilStarted(
+                    CommandName.RETURN_DERBY.key(),
+                    restart -> {
+                        RunningJob job = restart.job();
+                        if ((job.has(Mark.CARRYING) || wasUpgraded(job))
+                                && !job.has(Mark.LOST_CONTENT)) {
+                            restart.once(CommandName.RETURN_DERBY);
+                        }
+                    });
+
+    static final Action RETURN_RECORDS =
+            Action.untilStarted(CommandName.RETURN_RECORDS.key(), SingleServerData::returnRecords);
+
+    /** A target that has never answered over HTTP may still have taken writes over gRPC. */
+    static final Action TRY_RETURN_RECORDS =
+            RETURN_RECORDS.orWarn(
+                    restart -> "any write that the target took during its start stays in its data");
+
+    static final Action VERIFY_RECORDS =
+            Action.always("verify-records", SingleServerData::verifyRecords);
+
+    /** The old home may still have the lock of the job that stopped its server. */
+    static final Action RELEASE_OLD_JOB = Action.always("remove-old-lock", SingleServerData::removeOldLock);
+
+    private SingleServerData() {}
+
+    /** Whether a server that goes back has passed its gate, in this job or an earlier one. */
+    static boolean wasUpgraded(RunningJob job) {
+        return job.step().kind() == Step.Kind.RETURN
+                && (job.progress().done().isEmpty()
+                        || job.progress().steps().stream().anyMatch(Step::swapsForward));
+    }
+
+    private static void saveRecords(RunningJob job, String node, Inventory now) throws IOException {
+        job.store().saveCarried(now.records(), node);
+        job.set(Mark.CARRYING);
+    }
+
+    private static void saveBeforeUpgrade(Restart restart) throws IOException, StepFailedException, InterruptedException {
+        saveRecords(restart.job(), restart.node(), restart.observer().inventory(restart.node()));
+    }
+
+    /** The canary is the server's last known write, so it shows whether the files have returned. */
+    private static void saveBeforeReturn(Restart restart)
+            throws IOException, StepFailedException, InterruptedException {
+        Observer observer = restart.observer();
+        saveRecords(restart.job(), restart.node(), observer.inventory(restart.node(), READ_LIMIT));
+        String value = "before-stop-" + restart.nowMs();
+        Observer.Action write = () -> restart.cluster().write(restart.node(), Canary.FIRST, value);
+        observer.await(restart.node() + " to store a canary", READ_LIMIT, write.asCheck());
+        restart.job().set(Mark.LAST_WRITE, value);
+    }
+
+    /**
+     * Saves the records of a single server whose start failed after it had opened its ports.
+     * Returns false unless it shows all that the old server had, since only then does an undo lose
+     * nothing.
+     */
+    static boolean saveHalfStarted(Observer observer, RunningJob job, Gate gate, String node)
+            throws IOException, InterruptedException {
+        if (job.has(Mark.UNDO_CARRIES)
+                || job.step().kind() != Step.Kind.REPLACE
+                || !job.mark(Mark.UNDOING).orElse("").contains(StartupProgress.HALF_STARTED)) {
+            return job.has(Mark.UNDO_CARRIES);
+        }
+        String target = "Nacos " + job.step().to();
+        try {
+            Inventory now = observer.inventory(node, READ_LIMIT);
+            Baseline lacking = job.store().baseline().without(Baseline.of(List.of(now)));
+            if (!lacking.persistent().isEmpty() || gate.content(job.step()).findsLoss(node)) {
+                observer.warn(
+                        target
+                                + " lacks data of the old server, so its writes cannot be told"
+                                + " apart");
+                return false;
+            }
+            saveRecords(job, node, now);
+        } catch (StepFailedException unreadable) {
+            observer.warn(target + " cannot be read: " + unreadable.getMessage());
+            return false;
+        }
+        job.set(Mark.UNDO_CARRIES);
+        return true;
+    }
+
+    /** Makes the server's configs readable for the old release, and records them for the gate. */
+    private static void saveContent(Restart restart)
+            throws IOException, StepFailedException, InterruptedException {
+        Observer observer = restart.observer();
+        ManagedServer server = restart.facts().leaving();
+        String node = restart.node();
+        ContentGate content = restart.gate().content(restart.step());
+        if (!observer.poll(node + " to answer", Duration.ZERO, server.answersAt(observer, node))
+                .isEmpty()) {
+            if (wasUpgraded(restart.job())) {
+                observer.warn(
+                        "if the old server uses Derby and cannot open that database, put"
+                                + " data/derby-data-before-N in its place");
+                content.recordDifferences(
+                        node,
+                        List.of(
+                                server.title()
+                                        + " did not answer, so its content and its records were not"
+                                        + " compared"));
+            }
+        } else if (content.findsLoss(node)) {
+            content.recordDifferences(
+                    node,
+                    List.of(
+                            server.title()
+                                    + " has lost content. If it uses Derby, that database returns"
+                                    + " as it was before the upgrade"));
+            restart.job().set(Mark.LOST_CONTENT);
+        } else {
+            // the old server must not start on outdated configs; failures are retried later
+            content.repairDefaultNamespace(node);
+            content.saveLastServed(node);
+        }
+    }
+
+    private static void returnRecords(Restart restart)
+            throws IOException, StepFailedException, InterruptedException {
+        // the old server may have taken newer writes since
+        if (restart.job().hasBegun(CommandName.START_OLD, restart.node())
+                || restart.job().has(Mark.RECORDS_LEFT)) {
+            return;
+        }
+        try {
+            restart.once(CommandName.RETURN_RECORDS);
+        } catch (StepFailedException.CommandFailed failed) {
+            if (failed.exitCode() != WRONG_USAGE) {
+                throw failed;
+            }
+            restart.warn("the node has an earlier Catamaran, which cannot return records");
+            restart.job().set(Mark.RECORDS_LEFT);
+        }
+    }
+
+    /** Reads the return back. If it has failed, writes the last reading through the API instead. */
+    private static void verifyRecords(Restart restart)
+            throws IOException, StepFailedException, InterruptedException {
+        RunningJob job = restart.job();
+        Observer observer = restart.observer();
+        String node = restart.node();
+        if (!job.has(Mark.CARRYING)) {
+            return;
+        }
+        boolean startsEmpty =
+                observer.cluster().node(node).runsRelease(NacosReleases::keepsRecordsOnlyInMemory);
+        Optional<String> lastWrite = job.mark(Mark.LAST_WRITE);
+        Observer.Check returned =
+                () ->
+                        lastWrite.isEmpty()
+                                        || observer.cluster()
+                                                .read(node, Canary.FIRST)
+                                                .equals(lastWrite)
+                                ? List.of()
+                                : List.of("it lacks the last write before the stop");
+        if (startsEmpty
+                || !job.hasRun(CommandName.RETURN_RECORDS, node)
+                || !observer.poll(node + " to show the returned records", READ_LIMIT, returned)
+                        .isEmpty()) {
+            RegistryTable wanted = job.store().carried();
+            // what a server that starts empty has, its clients have written since
+            RegistryTable now =
+                    startsEmpty ? RegistryTable.EMPTY : observer.inventory(node).records();
+            Observer.Action write =
+                    () -> {
+                        observer.cluster()
+                                .swaps()
+                                .write(node, RecordChanges.ofInstances(now, wanted));
+                        observer.cluster()
+                                .swaps()
+                                .write(node, RecordChanges.ofSettings(now, wanted));
+                    };
+            observer.perform(node + " to take the records", write);
+            restart.gate().content(restart.step()).recordDifferences(node, List.of(NOT_RETURNED));
+        }
+        job.clear(Mark.CARRYING);
+    }
+
+    private static void removeOldLock(Restart restart) throws IOException, StepFailedException, InterruptedException {
+String node = restart.node();
+String release = restart.cluster().node(node).version();
+restart.job().update(progress -> progress.withReleases(release, restart.step().to()));
+Observer.Action remove = () -> restart.cluster().remove(node, Canary.LOCK);
+restart.observer().perform("the old lock to be removed", remove);
+    }
+}
