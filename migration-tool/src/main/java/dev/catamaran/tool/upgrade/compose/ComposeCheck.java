@@ -1,5 +1,7 @@
 package dev.catamaran.tool.upgrade.compose;
 
+import static dev.catamaran.tool.upgrade.container.EnginePlatform.member;
+
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.upgrade.container.Container;
 import dev.catamaran.tool.upgrade.container.DockerEngine;
@@ -18,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import tools.jackson.databind.JsonNode;
 
 /** Checks a Compose project and its containers. */
@@ -49,7 +52,7 @@ final class ComposeCheck extends EngineCheck {
                                 ? engine.pinImage(old)
                                 : ComposeModel.parse(saved.read(Workspace.MODEL)).image(service);
                 pinned = pinned.withImage(service, tag, Map.of());
-                notes.add("The running image is kept as " + tag + ", for the way back.");
+                notePinned(tag);
             }
         }
         if (compose.services().size() == 1) {
@@ -66,40 +69,32 @@ final class ComposeCheck extends EngineCheck {
     protected boolean runsOwnImage(String address) {
         String service = compose.service(address);
         String image = model.image(service);
-        return containers.stream()
-                .filter(one -> one.serves(compose.project(), service))
-                .allMatch(
-                        one ->
-                                image.isEmpty()
-                                        || one.imageName().equals(image)
-                                        || one.imageName().equals(one.pinnedImage()));
+        Predicate<Container> isOwn =
+                one -> one.imageName().equals(image) || one.imageName().equals(one.pinnedImage());
+        return image.isEmpty() || containersOf(service).stream().allMatch(isOwn);
+    }
+
+    private List<Container> containersOf(String service) {
+        return containers.stream().filter(one -> one.serves(compose.project(), service)).toList();
     }
 
     @Override
     protected void node(String address) throws IOException, InterruptedException {
         String service = compose.service(address);
-        List<Container> own =
-                containers.stream().filter(one -> one.serves(compose.project(), service)).toList();
+        List<Container> own = containersOf(service);
         if (own.size() > 1) {
-            add(
-                    address,
-                    "replicas",
-                    "the service %s has %d containers".formatted(service, own.size()),
-                    "give each server a service of its own");
+            String evidence = "the service %s has %d containers".formatted(service, own.size());
+            add(address, "replicas", evidence, "give each server a service of its own");
             return;
         }
         if (own.isEmpty() || !own.get(0).isRunning() || model.service(service).isMissingNode()) {
-            add(
-                    address,
-                    "no-container",
-                    "the project %s has no running service %s"
-                            .formatted(compose.project(), service),
-                    "start it, or run catamaran upgrade init again");
+            String evidence = "the project %s has no running service %s";
+            notRunning(address, evidence.formatted(compose.project(), service));
             return;
         }
         Container container = own.get(0);
         checked.put(service, container);
-        Member member = Workspace.member(address);
+        Member member = member(address);
         String image = model.image(service);
         findings.addAll(ComposeFindings.ofNode(model, member, container, engine.imageId(image)));
         container.addresses().stream().findFirst().ifPresent(ip -> requireReachable(member, ip));
@@ -126,8 +121,7 @@ final class ComposeCheck extends EngineCheck {
                                 .formatted(grpc.path("target").asString(""), service));
             } else {
                 notes.add(
-                        "%s: port %s will be published too, for clients of 2.x."
-                                .formatted(member, port));
+                        member + ": port " + port + " will be published too, for clients of 2.x.");
             }
         }
     }
@@ -138,17 +132,14 @@ final class ComposeCheck extends EngineCheck {
         if (compose.services().values().stream().anyMatch(model::usesHostNetwork)) {
             requireFreePorts(engine, "the trial start", EnginePlatform.trialPort(file.addresses()));
         }
-        Member firstNode = Workspace.member(file.addresses().get(0));
+        Member firstNode = member(file.addresses().get(0));
         List<String> names = new ArrayList<>(List.of(Workspace.TRIAL, Workspace.TOOL));
         for (Node node : file.companion().stream().toList()) {
-            Member address = Workspace.member(node.address());
+            Member address = member(node.address());
             names.add(address.host());
             if (address.port() != firstNode.port() || !address.host().matches("[a-z][a-z0-9-]*")) {
-                add(
-                        "",
-                        "companion",
-                        address + " cannot be the companion's address",
-                        "write a new service's name and the port %d".formatted(firstNode.port()));
+                String remedy = "write a new service's name and the port " + firstNode.port();
+                add("", "companion", address + " cannot be the companion's address", remedy);
             }
         }
         names.retainAll(model.serviceNames());

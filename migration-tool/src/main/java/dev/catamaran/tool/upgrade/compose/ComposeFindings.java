@@ -16,22 +16,11 @@ import java.util.TreeSet;
 import tools.jackson.databind.JsonNode;
 
 /** Decides from a service and its container what would stop the upgrade. Pure. */
-final class ComposeFindings {
+record ComposeFindings(ComposeModel model, Member address, String service, List<Finding> findings) {
 
     /** Keys with which a service starts otherwise than the images expect. */
     private static final List<String> UNSUPPORTED_KEYS =
             List.of("entrypoint", "command", "read_only", "volumes_from");
-
-    private final ComposeModel model;
-    private final Member address;
-    private final String service;
-    private final List<Finding> findings = new ArrayList<>();
-
-    private ComposeFindings(ComposeModel model, Member address, String service) {
-        this.model = model;
-        this.address = address;
-        this.service = service;
-    }
 
     /**
      * What is wrong with the service of a node that runs Nacos 1.x.
@@ -40,7 +29,8 @@ final class ComposeFindings {
      */
     static List<Finding> ofNode(
             ComposeModel model, Member address, Container container, Optional<String> imageId) {
-        ComposeFindings all = new ComposeFindings(model, address, container.label("service"));
+        String service = container.label("service");
+        ComposeFindings all = new ComposeFindings(model, address, service, new ArrayList<>());
         all.definition(container);
         all.image(container, imageId);
         all.drift(container);
@@ -72,18 +62,15 @@ final class ComposeFindings {
         }
         if (definition.path("volumes").valueStream().anyMatch(ComposeFindings::isDataInMemory)
                 || container.json().at("/HostConfig/Tmpfs").has(DATA)) {
-            add(
-                    "data-volatile",
-                    "%s of %s is in memory, so a stop would lose it".formatted(DATA, service),
-                    "put it on a volume, one server at a time");
+            String evidence =
+                    "%s of %s is in memory, so a stop would lose it".formatted(DATA, service);
+            add("data-volatile", evidence, "put it on a volume, one server at a time");
         }
-        boolean fixed =
-                definition
-                        .path("networks")
-                        .valueStream()
-                        .map(one -> one.path("ipv4_address").asString(""))
-                        .anyMatch(address.host()::equals);
-        if (container.addresses().contains(address.host()) && !fixed) {
+        List<String> fixed = new ArrayList<>();
+        definition
+                .path("networks")
+                .forEach(one -> fixed.add(one.path("ipv4_address").asString("")));
+        if (container.addresses().contains(address.host()) && !fixed.contains(address.host())) {
             add(
                     "address",
                     "the member list has this address, which a new container may not get",
@@ -103,12 +90,9 @@ final class ComposeFindings {
                                 + " image in the Compose file; no restart is needed")
                         .formatted(container.imageId());
         if (image.isEmpty()) {
-            add(
-                    "own-build",
-                    "the service "
-                            + service
-                            + " builds its own image, whose changes the target would lack",
-                    "if it only adds settings, " + remedy);
+            String evidence =
+                    "the service %s builds its own image, whose changes the target would lack";
+            add("own-build", evidence.formatted(service), "if it only adds settings, " + remedy);
         }
         // a floating tag is pinned for the way back
         if (!ImageName.floats(image) && !imageId.equals(Optional.of(container.imageId()))) {
@@ -140,8 +124,8 @@ final class ComposeFindings {
         for (JsonNode mount : model.service(service).path("volumes")) {
             String target = ComposeModel.target(mount);
             if (container.mounts().stream()
-                    .noneMatch(
-                            one -> one.target().equals(target) && model.mountsSame(mount, one))) {
+                    .filter(one -> one.target().equals(target))
+                    .noneMatch(one -> model.mountsSame(mount, one))) {
                 differing.add("the mount " + target);
             }
         }

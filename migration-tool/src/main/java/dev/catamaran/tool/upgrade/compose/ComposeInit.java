@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade.compose;
 
+import static dev.catamaran.tool.upgrade.container.EnginePlatform.member;
 import static dev.catamaran.tool.upgrade.file.YamlText.quoted;
 
 import dev.catamaran.tool.model.Member;
@@ -14,11 +15,12 @@ import dev.catamaran.tool.upgrade.platform.Resources;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -54,7 +56,7 @@ public record ComposeInit(
         requireAllFiles(running, services, findings);
         Compose compose = new Compose(model.project(), List.of(), "", image, nacos2Image, services);
         List<String> nodes = List.copyOf(services.keySet());
-        String companion = "nacos-companion:" + Workspace.member(nodes.get(0)).port();
+        String companion = "nacos-companion:" + member(nodes.get(0)).port();
         return head(model.project(), services)
                 + new ComposeCheck(engine, compose, model)
                         .forNewFile(nodes, companion, via, findings);
@@ -62,7 +64,7 @@ public record ComposeInit(
 
     /** The project may have been named by {@code -p}, which only its containers tell. */
     private Optional<String> project(List<Container> all) throws IOException {
-        List<String> projects = new ArrayList<>();
+        Set<String> projects = new HashSet<>();
         for (Container container : all) {
             for (Path file : configFiles(container)) {
                 if (Files.exists(file) && Files.isSameFile(file, files.get(0))) {
@@ -70,9 +72,7 @@ public record ComposeInit(
                 }
             }
         }
-        return projects.stream().distinct().count() == 1
-                ? Optional.of(projects.get(0))
-                : Optional.empty();
+        return projects.size() == 1 ? projects.stream().findFirst() : Optional.empty();
     }
 
     private static List<Path> configFiles(Container container) {
@@ -87,12 +87,9 @@ public record ComposeInit(
         for (Container container : running) {
             List<Path> used = configFiles(container);
             if (services.containsValue(container.label("service")) && used.size() > files.size()) {
-                findings.add(
-                        new Finding(
-                                "",
-                                "file-differs",
-                                "the servers were started from " + used,
-                                "name each of these with --compose, in this" + " order"));
+                String evidence = "the servers were started from " + used;
+                String remedy = "name each of these with --compose, in this order";
+                findings.add(new Finding("", "file-differs", evidence, remedy));
                 return;
             }
         }
@@ -103,29 +100,18 @@ public record ComposeInit(
             String project, List<Container> running, List<Finding> findings) {
         List<List<String>> lists =
                 running.stream()
-                        .map(Container::variables)
-                        .filter(variables -> !"standalone".equals(variables.get("MODE")))
-                        .map(variables -> variables.getOrDefault("NACOS_SERVERS", "").strip())
+                        .filter(one -> !isStandalone(one))
+                        .map(one -> one.variables().getOrDefault("NACOS_SERVERS", "").strip())
                         .filter(servers -> !servers.isEmpty())
                         .map(servers -> Stream.of(servers.split("[\\s,]+")).sorted().toList())
                         .distinct()
                         .toList();
-        List<Container> standalone =
-                running.stream()
-                        .filter(one -> "standalone".equals(one.variables().get("MODE")))
-                        .toList();
+        List<Container> standalone = running.stream().filter(ComposeInit::isStandalone).toList();
         if (lists.isEmpty() && standalone.size() == 1) {
             String service = standalone.get(0).label("service");
             return Map.of(service + ":" + standalone.get(0).nacosPort(), service);
         }
-        Optional<Container> ownBuild =
-                running.stream()
-                        .filter(
-                                one ->
-                                        (one.name() + one.imageName())
-                                                .matches(".*(nacos|register).*"))
-                        .filter(one -> !one.imageName().contains("mysql"))
-                        .findFirst();
+        Optional<Container> ownBuild = running.stream().filter(ComposeInit::mayBeNacos).findFirst();
         if (ownBuild.isPresent()
                 && lists.isEmpty()
                 && running.stream().noneMatch(one -> one.variables().containsKey("MODE"))) {
@@ -133,42 +119,44 @@ public record ComposeInit(
             return Map.of();
         }
         if (lists.size() != 1 || lists.get(0).size() < 3) {
-            findings.add(
-                    new Finding(
-                            "",
-                            "member-list",
-                            lists.size() > 1
-                                    ? "the containers differ in NACOS_SERVERS"
-                                    : "no running container of the project %s lists three or more servers in NACOS_SERVERS"
-                                            .formatted(project),
-                            "name the Compose file of one running cluster, or of one server with"
-                                + " MODE=standalone. Else name a container with catamaran upgrade"
-                                + " init --container"));
+            String evidence =
+                    lists.size() > 1
+                            ? "the containers differ in NACOS_SERVERS"
+                            : "no running container of the project %s lists three or more servers in NACOS_SERVERS"
+                                    .formatted(project);
+            String remedy =
+                    "name the Compose file of one running cluster, or of one server with"
+                            + " MODE=standalone. Else name a container with catamaran upgrade"
+                            + " init --container";
+            findings.add(new Finding("", "member-list", evidence, remedy));
             return Map.of();
         }
         Map<String, String> services = new LinkedHashMap<>();
         for (String entry : lists.get(0)) {
             Optional<Member> member = Member.parse(entry);
             Optional<Container> container =
-                    member.flatMap(
-                            at ->
-                                    running.stream()
-                                            .filter(one -> one.isReachedAs(at.host()))
-                                            .findFirst());
+                    member.flatMap(at -> Container.reachedAs(at.host(), running));
             if (container.isPresent()) {
                 services.put(member.orElseThrow().toString(), container.get().label("service"));
             } else {
-                findings.add(
-                        new Finding(
-                                entry,
-                                "no-container",
-                                "no running container of the project has this name or address",
-                                "start it. If the servers are on several machines or use the"
-                                    + " machine's addresses, use catamaran upgrade init --member"
-                                    + " with --image, and for other machines --ssh"));
+                String evidence = "no running container of the project has this name or address";
+                String remedy =
+                        "start it. If the servers are on several machines or use the"
+                                + " machine's addresses, use catamaran upgrade init --member"
+                                + " with --image, and for other machines --ssh";
+                findings.add(new Finding(entry, "no-container", evidence, remedy));
             }
         }
         return services;
+    }
+
+    private static boolean isStandalone(Container container) {
+        return "standalone".equals(container.variables().get("MODE"));
+    }
+
+    private static boolean mayBeNacos(Container container) {
+        return (container.name() + container.imageName()).matches(".*(nacos|register).*")
+                && !container.imageName().contains("mysql");
     }
 
     private String head(String project, Map<String, String> services) {
@@ -176,12 +164,8 @@ public record ComposeInit(
         String line = "  - {address: %s, service: %s}\n";
         services.forEach(
                 (at, service) -> nodes.append(line.formatted(quoted(at), quoted(service))));
+        String paths = quoted(files.stream().map(Path::toString).toList());
         return Resources.text("compose/upgrade.yaml")
-                .formatted(
-                        quoted(project),
-                        quoted(files.stream().map(Path::toString).toList()),
-                        quoted(image),
-                        quoted(nacos2Image),
-                        nodes);
+                .formatted(quoted(project), paths, quoted(image), quoted(nacos2Image), nodes);
     }
 }

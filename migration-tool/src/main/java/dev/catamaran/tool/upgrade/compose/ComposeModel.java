@@ -116,12 +116,8 @@ final class ComposeModel {
         if (entry.path("type").asString("").equals("bind")) {
             return Path.of(source).normalize().equals(Path.of(mount.source()).normalize());
         }
-        return source.isEmpty()
-                || root.path("volumes")
-                        .path(source)
-                        .path("name")
-                        .asString(source)
-                        .equals(mount.volume());
+        String volume = root.path("volumes").path(source).path("name").asString(source);
+        return source.isEmpty() || volume.equals(mount.volume());
     }
 
     boolean usesHostNetwork(String service) {
@@ -137,6 +133,11 @@ final class ComposeModel {
      */
     String dataVolume(String service) {
         return project() + "_" + service + "-data";
+    }
+
+    /** The same; empty for a service that keeps its data. */
+    Optional<String> addedVolume(String service) {
+        return keepsData(service) ? Optional.empty() : Optional.of(dataVolume(service));
     }
 
     /** The ports of the machine that any service publishes. */

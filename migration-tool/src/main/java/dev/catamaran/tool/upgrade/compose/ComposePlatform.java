@@ -40,13 +40,7 @@ public final class ComposePlatform extends EnginePlatform {
     private final DockerEngine engine;
 
     public ComposePlatform(PlatformContext context) {
-        this(
-                context,
-                new Workspace(
-                        context.directory(),
-                        context.file().deployment(Compose.class).orElseThrow(),
-                        context.file().companion()),
-                DockerEngine.local(context.programs()));
+        this(context, workspace(context), DockerEngine.local(context.programs()));
     }
 
     private ComposePlatform(PlatformContext context, Workspace workspace, DockerEngine engine) {
@@ -54,6 +48,11 @@ public final class ComposePlatform extends EnginePlatform {
         this.compose = workspace.compose();
         this.workspace = workspace;
         this.engine = engine;
+    }
+
+    private static Workspace workspace(PlatformContext context) {
+        Compose compose = context.file().deployment(Compose.class).orElseThrow();
+        return new Workspace(context.directory(), compose, context.file().companion());
     }
 
     private static ContainerAddresses addresses(Workspace workspace, DockerEngine engine) {
@@ -64,7 +63,7 @@ public final class ComposePlatform extends EnginePlatform {
         Map<String, Predicate<Container>> owners = new HashMap<>();
         for (String address : addresses) {
             owners.putIfAbsent(
-                    Workspace.member(address).host(),
+                    member(address).host(),
                     one -> one.serves(compose.project(), compose.service(address)));
         }
         return new ContainerAddresses(engine, filter(compose), owners);
@@ -87,10 +86,8 @@ public final class ComposePlatform extends EnginePlatform {
     @Override
     protected EngineCheck newCheck() throws IOException, InterruptedException {
         engine.requireUsable();
-        return new ComposeCheck(
-                engine,
-                compose,
-                resolve(fileOfEarlierJob().map(List::of).orElse(workspace.sources())));
+        List<Path> files = fileOfEarlierJob().map(List::of).orElse(workspace.sources());
+        return new ComposeCheck(engine, compose, resolve(files));
     }
 
     private ComposeModel resolve(List<Path> files) throws IOException, InterruptedException {
@@ -102,15 +99,13 @@ public final class ComposePlatform extends EnginePlatform {
      * describe the release before.
      */
     private Optional<Path> fileOfEarlierJob() throws IOException, InterruptedException {
+        String finalFile = "compose\\.nacos[2-][^,]*";
         List<String> images = ReleaseImages.named(file.via(), compose.nacos2Image());
         return engine.containers(filter(compose)).stream()
                 .filter(one -> file.way() == Way.ROLLING && !images.contains(one.imageName()))
                 .map(one -> Path.of(one.label("project.config_files")))
-                .filter(
-                        path ->
-                                path.startsWith(workspace.folder())
-                                        && String.valueOf(path.getFileName())
-                                                .matches("compose\\.nacos[2-][^,]*"))
+                .filter(path -> path.startsWith(workspace.folder()))
+                .filter(path -> String.valueOf(path.getFileName()).matches(finalFile))
                 .findFirst();
     }
 
@@ -131,10 +126,7 @@ public final class ComposePlatform extends EnginePlatform {
 
     @Override
     protected Optional<String> addedVolume(String address) throws IOException {
-        ComposeModel model = workspace.model();
-        return Optional.of(name(address))
-                .filter(service -> !model.keepsData(service))
-                .map(model::dataVolume);
+        return workspace.model().addedVolume(name(address));
     }
 
     @Override
@@ -171,9 +163,7 @@ public final class ComposePlatform extends EnginePlatform {
      */
     private List<String> projectOf(Container container) {
         List<String> project =
-                new ArrayList<>(
-                        List.of("docker", "compose", "--project-name=" + compose.project()));
-        project.add("--project-directory=" + container.label("project.working_dir"));
+                new ArrayList<>(workspace.command(container.label("project.working_dir")));
         for (String source : container.label("project.config_files").split(",", -1)) {
             project.add("--file=" + source);
         }
@@ -218,10 +208,8 @@ public final class ComposePlatform extends EnginePlatform {
             throws IOException, StepFailedException, InterruptedException {
         Path dump =
                 saved.folder().relativize(SavedFiles.backup(saved.folder(), "database", ".sql"));
-        execute(
-                request,
-                schema(request.address(), "dump", "--out=" + Workspace.MOUNTED + "/" + dump),
-                Input.NONE);
+        String out = "--out=" + Workspace.MOUNTED + "/" + dump;
+        execute(request, schema(request.address(), "dump", out), Input.NONE);
     }
 
     @Override

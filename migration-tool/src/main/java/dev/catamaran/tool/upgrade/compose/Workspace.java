@@ -1,13 +1,15 @@
 package dev.catamaran.tool.upgrade.compose;
 
+import static dev.catamaran.tool.upgrade.container.DockerEngine.join;
+import static dev.catamaran.tool.upgrade.container.EnginePlatform.SAVED_SETTINGS;
+import static dev.catamaran.tool.upgrade.container.EnginePlatform.member;
+
 import dev.catamaran.registry.settings.ProcessSettings;
 import dev.catamaran.tool.companion.ImageVariables;
-import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.upgrade.container.ComposeChanges;
 import dev.catamaran.tool.upgrade.container.ConsolePorts;
 import dev.catamaran.tool.upgrade.container.ContainerSettings;
-import dev.catamaran.tool.upgrade.container.DockerEngine;
 import dev.catamaran.tool.upgrade.container.EnginePlatform;
 import dev.catamaran.tool.upgrade.container.SavedFiles;
 import dev.catamaran.tool.upgrade.file.Compose;
@@ -50,10 +52,6 @@ record Workspace(Path base, Compose compose, Optional<Node> companion) {
         Stage(String file) {
             this.file = file;
         }
-    }
-
-    static Member member(String address) {
-        return Member.parse(address).orElseThrow();
     }
 
     Path folder() {
@@ -147,29 +145,28 @@ record Workspace(Path base, Compose compose, Optional<Node> companion) {
     private ComposeModel withCatamaran(
             ComposeModel model, String service, String node, Map<String, String> variables) {
         Map<String, String> all = new TreeMap<>(variables);
-        all.put(ProcessSettings.VARIABLE, EnginePlatform.SAVED_SETTINGS);
+        all.put(ProcessSettings.VARIABLE, SAVED_SETTINGS);
         return model.withImage(service, compose.image(), all)
-                .withBindMount(
-                        service, saved().processFile(node), EnginePlatform.SAVED_SETTINGS, true);
+                .withBindMount(service, saved().processFile(node), SAVED_SETTINGS, true);
     }
 
     private List<String> compose(Path file, ComposeModel model) throws IOException {
         String head =
                 "# Written by catamaran upgrade, with all variables filled in. It holds secrets.\n";
         saved().write(String.valueOf(file.getFileName()), head + model.toYaml());
-        return List.of(
-                "docker",
-                "compose",
-                "--project-name=" + compose.project(),
-                "--project-directory=" + sources().get(0).getParent(),
-                "--file=" + file);
+        return join(command(String.valueOf(sources().get(0).getParent())), "--file=" + file);
+    }
+
+    /** The start of a Compose command on the project, with this working directory. */
+    List<String> command(String directory) {
+        String name = "--project-name=" + compose.project();
+        return List.of("docker", "compose", name, "--project-directory=" + directory);
     }
 
     /** A command that runs a verb of Catamaran with a node's settings and network. */
     List<String> tool(String service, String... verb) throws IOException {
-        return DockerEngine.join(
-                DockerEngine.join(composeHelpers(service), "run", "--rm", "-T", "--no-deps", TOOL),
-                verb);
+        List<String> project = composeHelpers(service);
+        return join(join(project, "run", "--rm", "-T", "--no-deps", TOOL), verb);
     }
 
     int trialPort() {
@@ -186,14 +183,9 @@ record Workspace(Path base, Compose compose, Optional<Node> companion) {
             List<Object> ports =
                     new ArrayList<>(model.missingGrpcPorts(service, member(node.getKey()).port()));
             ports.addAll(ConsolePorts.saved(saved(), service));
+            Map<String, String> own = model.variables(service);
             changes.add(
-                    service,
-                    compose.nacos2Image(),
-                    model.variables(service),
-                    wanted,
-                    ports,
-                    Optional.of(model.dataVolume(service))
-                            .filter(any -> !model.keepsData(service)));
+                    service, compose.nacos2Image(), own, wanted, ports, model.addedVolume(service));
             JsonNode health =
                     model.forNacos3(service, List.of()).service(service).path("healthcheck");
             if (toNacos3 && !health.equals(model.service(service).path("healthcheck"))) {

@@ -54,18 +54,17 @@ public final class ComposeChanges {
                 root.withObjectProperty("services").putObject(name).put("image", image);
         Map<String, String> changed = new TreeMap<>(wanted);
         changed.entrySet().removeAll(own.entrySet());
-        changed.forEach(
-                (key, value) ->
-                        service.withObjectProperty("environment")
-                                .put(key, shown(name, key, value)));
+        for (Map.Entry<String, String> one : changed.entrySet()) {
+            String value = shown(name, one.getKey(), one.getValue());
+            service.withObjectProperty("environment").put(one.getKey(), value);
+        }
         if (!ports.isEmpty()) {
             service.set("ports", JsonMapper.shared().valueToTree(ports));
         }
-        volume.ifPresent(
-                one -> {
-                    service.putArray("volumes").add(one + ":" + EnginePlatform.DATA);
-                    root.withObjectProperty("volumes").putObject(one).put("external", true);
-                });
+        if (volume.isPresent()) {
+            service.putArray("volumes").add(volume.get() + ":" + EnginePlatform.DATA);
+            root.withObjectProperty("volumes").putObject(volume.get()).put("external", true);
+        }
     }
 
     /** A health check may hold a secret, so its change is only described. */
@@ -86,12 +85,8 @@ public final class ComposeChanges {
 
     /** Writes the two files, whose names begin with the prefix, and says what to do with them. */
     public String write(SavedFiles saved, String prefix) throws IOException {
-        saved.write(
-                prefix + FILE,
-                "# What the upgrade has changed. It holds no secret."
-                        + remark
-                        + "\n"
-                        + YamlText.of(root));
+        String head = "# What the upgrade has changed. It holds no secret." + remark + "\n";
+        saved.write(prefix + FILE, head + YamlText.of(root));
         saved.write(prefix + SECRETS, secrets.toString());
         return "To keep your own Compose file, merge %s into it, and append %s to its .env."
                         .formatted(saved.folder().resolve(prefix + FILE), prefix + SECRETS)

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.IntStream;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -48,16 +47,15 @@ public final class ConsolePorts {
                 || bindings(container).has(consolePort + "/tcp")) {
             return List.of();
         }
-        int free =
-                IntStream.iterate(consolePort, port -> port + 1)
-                        .filter(port -> !taken.contains(port))
-                        .findFirst()
-                        .orElseThrow();
-        taken.add(free);
+        int free = consolePort;
+        while (!taken.add(free)) {
+            free++;
+        }
+        String ports = free + ":" + consolePort;
         return http.valueStream()
                 .map(binding -> binding.path("HostIp").asString(""))
                 .map(ip -> ip.contains(":") ? "[" + ip + "]" : ip)
-                .map(ip -> (ip.isEmpty() ? "" : ip + ":") + free + ":" + consolePort)
+                .map(ip -> (ip.isEmpty() ? "" : ip + ":") + ports)
                 .distinct()
                 .toList();
     }

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -83,15 +84,13 @@ public record Container(JsonNode json) {
     }
 
     public List<Mount> mounts() {
-        return json.path("Mounts")
-                .valueStream()
-                .map(
-                        mount ->
-                                new Mount(
-                                        mount.path("Destination").asString(""),
-                                        mount.path("Source").asString(""),
-                                        mount.path("Name").asString("")))
-                .toList();
+        List<Mount> mounts = new ArrayList<>();
+        for (JsonNode mount : json.path("Mounts")) {
+            String target = mount.path("Destination").asString("");
+            String source = mount.path("Source").asString("");
+            mounts.add(new Mount(target, source, mount.path("Name").asString("")));
+        }
+        return mounts;
     }
 
     public List<String> mountPoints() {
@@ -127,6 +126,11 @@ public record Container(JsonNode json) {
     /** Whether other containers reach it by this name or address, in a network of its own. */
     public boolean isReachedAs(String host) {
         return !usesHostNetwork() && hosts().contains(host);
+    }
+
+    /** The first of these containers that {@link #isReachedAs is reached} by this host. */
+    public static Optional<Container> reachedAs(String host, List<Container> containers) {
+        return containers.stream().filter(one -> one.isReachedAs(host)).findFirst();
     }
 
     /** Its settings in each network, by the network's name. */

@@ -43,16 +43,12 @@ public final class ContainerAddresses implements HostNames.Source {
         if (isOwner == null) {
             return Optional.empty();
         }
-        String address =
-                containers().stream()
-                        .filter(isOwner)
-                        .flatMap(container -> container.addresses().stream())
-                        .findFirst()
-                        .orElseThrow(
-                                () ->
-                                        new UnknownHostException(
-                                                "no container of " + host + " runs"));
-        return Optional.of(InetAddress.getByName(address));
+        for (Container container : containers()) {
+            if (isOwner.test(container) && !container.addresses().isEmpty()) {
+                return Optional.of(InetAddress.getByName(container.addresses().get(0)));
+            }
+        }
+        throw new UnknownHostException("no container of " + host + " runs");
     }
 
     private synchronized List<Container> containers() throws UnknownHostException {

@@ -1,7 +1,6 @@
 package dev.catamaran.tool.upgrade.container;
 
 import dev.catamaran.tool.live.HostNames;
-import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.upgrade.file.Node;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
 import dev.catamaran.tool.upgrade.traffic.Bash;
@@ -20,9 +19,8 @@ import java.util.stream.Stream;
 record ContainerNetworks(UpgradeFile file, EnginePlatform platform) implements PacketFilter.Nodes {
 
     private Bash bash(String address, String... command) {
-        return Bash.of(
-                platform.engine(address).programs(),
-                platform.engine(address).onHost(List.of(command)));
+        DockerEngine engine = platform.engine(address);
+        return Bash.of(engine.programs(), engine.onHost(List.of(command)));
     }
 
     @Override
@@ -49,9 +47,8 @@ record ContainerNetworks(UpgradeFile file, EnginePlatform platform) implements P
                     platform.container(server.address()).filter(Container::isRunning);
             container.ifPresent(one -> peers.addAll(one.addresses()));
             if (!platform.engine(server.address()).isLocal()) {
-                peers.add(
-                        HostNames.resolve(Member.parse(server.address()).orElseThrow().host())
-                                .getHostAddress());
+                String host = EnginePlatform.member(server.address()).host();
+                peers.add(HostNames.resolve(host).getHostAddress());
             }
             // a call to a published port of the same machine comes from the gateway
             container.stream()

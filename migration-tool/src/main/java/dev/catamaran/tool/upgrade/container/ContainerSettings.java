@@ -29,7 +29,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -126,38 +125,31 @@ public record ContainerSettings(
 
     /** These settings for an image that has this UTF-8 locale. */
     public ContainerSettings withLocale(String locale) {
-        UnaryOperator<Map<String, String>> change =
-                variables -> {
-                    Map<String, String> copy = new TreeMap<>(variables);
-                    copy.replace("LC_ALL", locale);
-                    return copy;
-                };
+        Map<String, String> server = withLocale(nacos2, locale);
+        Map<String, String> beside = withLocale(companion, locale);
         return new ContainerSettings(
-                process,
-                report,
-                member,
-                change.apply(nacos2),
-                change.apply(companion),
-                change.apply(trial));
+                process, report, member, server, beside, withLocale(trial, locale));
+    }
+
+    private static Map<String, String> withLocale(Map<String, String> variables, String locale) {
+        Map<String, String> copy = new TreeMap<>(variables);
+        copy.replace("LC_ALL", locale);
+        return copy;
     }
 
     /** Names the secrets that were in no variable before, and which the target gets in one. */
     Optional<String> secretVariablesNote() {
         List<String> names =
                 nacos2.entrySet().stream()
-                        .filter(
-                                one ->
-                                        one.getKey().matches(SECRET_VARIABLE)
-                                                && !one.getValue().isEmpty())
+                        .filter(one -> !one.getValue().isEmpty())
                         .map(Map.Entry::getKey)
+                        .filter(name -> name.matches(SECRET_VARIABLE))
                         .filter(name -> !process.environment().containsKey(name))
                         .toList();
+        String note = "the target gets secrets in the variables %s, which docker inspect shows.";
         return names.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        SecurityNotes.PREFIX
-                                + "the target gets secrets in the variables %s, which docker inspect shows."
-                                        .formatted(names));
+                : Optional.of(SecurityNotes.PREFIX + note.formatted(names));
     }
 
     public Optional<String> mountedFilesNote(List<String> mounts) {
@@ -200,13 +192,12 @@ public record ContainerSettings(
                         Optional.of(address),
                         salt,
                         Map.of());
+        var kept = report.findings().stream().filter(one -> !one.check().equals("locale")).toList();
         SettingsReport usable =
                 new SettingsReport(
                         report.logins(),
                         report.settings(),
-                        report.findings().stream()
-                                .filter(finding -> !finding.check().equals("locale"))
-                                .toList(),
+                        kept,
                         report.digests(),
                         report.heapMb(),
                         report.notes(),
@@ -249,23 +240,17 @@ public record ContainerSettings(
     }
 
     public static Finding ownBuild(String address, String what) {
+        String evidence =
+                "%s runs no Nacos in %s as the official images do, so it is probably a project's own"
+                        + " build, whose changes the target would lack";
         return new Finding(
-                address,
-                "own-build",
-                what
-                        + " runs no Nacos in "
-                        + HOME
-                        + " as the official images do, so it is probably a project's own build,"
-                        + " whose changes the target would lack",
-                Finding.OTHER_WAYS);
+                address, "own-build", evidence.formatted(what, HOME), Finding.OTHER_WAYS);
     }
 
     /** The HTTP port inside the container. */
     public int port() {
-        return process.properties()
-                .get("server.port")
-                .map(Integer::parseInt)
-                .orElse(Member.DEFAULT_PORT);
+        Optional<String> port = process.properties().get("server.port");
+        return port.map(Integer::parseInt).orElse(Member.DEFAULT_PORT);
     }
 
     /** The path before {@code /v1}; a slash alone for the root. */

@@ -116,14 +116,9 @@ public interface ContainerShell {
      */
     default String utf8Locale() throws InterruptedException {
         try {
-            List<String> all =
-                    text("locale -a")
-                            .lines()
-                            .filter(one -> one.matches("(?i)\\w+\\.utf-?8"))
-                            .toList();
-            return all.stream().noneMatch(one -> one.startsWith("C.")) && all.contains("en_US.utf8")
-                    ? "en_US.UTF-8"
-                    : "C.UTF-8";
+            List<String> all = text("locale -a").lines().toList();
+            boolean hasC = all.stream().anyMatch(one -> one.matches("C\\.(?i)utf-?8"));
+            return !hasC && all.contains("en_US.utf8") ? "en_US.UTF-8" : "C.UTF-8";
         } catch (IOException noSuchProgram) {
             return "C.UTF-8";
         }

@@ -42,11 +42,8 @@ public record DockerEngine(ProgramRunner programs, Ssh ssh, String destination) 
 
     /** Turns a command into one that runs on the engine's machine. */
     List<String> onHost(List<String> command) {
-        return isLocal()
-                ? command
-                : ssh.command(
-                        destination,
-                        Bash.line(join(List.of("sh", "-c", WITH_ACCESS, "sh"), command)));
+        List<String> withAccess = join(List.of("sh", "-c", WITH_ACCESS, "sh"), command);
+        return isLocal() ? command : ssh.command(destination, Bash.line(withAccess));
     }
 
     @Override
@@ -96,15 +93,11 @@ public record DockerEngine(ProgramRunner programs, Ssh ssh, String destination) 
     /** Runs a command of a job, whose log gets the output. */
     public void change(Request request, List<String> command, Input input)
             throws StepFailedException, InterruptedException {
+        List<List<String>> commands = List.of(onHost(command));
         Ssh.retry(
                 Ticker.SYSTEM,
                 line -> {},
-                () ->
-                        programs.run(
-                                request.command(),
-                                request.address(),
-                                List.of(onHost(command)),
-                                input));
+                () -> programs.run(request.command(), request.address(), commands, input));
     }
 
     /**
@@ -144,11 +137,9 @@ public record DockerEngine(ProgramRunner programs, Ssh ssh, String destination) 
 
     /** What the image of a container sets by itself. */
     public JsonNode imageConfig(Container container) throws IOException, InterruptedException {
-        return inspect("image", List.of(container.imageId()))
-                .findFirst()
-                .orElseThrow(
-                        () -> new IOException("the image of " + container + " has been removed"))
-                .path("Config");
+        Optional<JsonNode> image = inspect("image", List.of(container.imageId())).findFirst();
+        String removed = "the image of " + container + " has been removed";
+        return image.orElseThrow(() -> new IOException(removed)).path("Config");
     }
 
     /** Returns the tag. */

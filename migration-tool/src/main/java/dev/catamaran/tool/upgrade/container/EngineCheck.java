@@ -71,11 +71,8 @@ public abstract class EngineCheck {
 
     public static Finding unreadable(boolean compose, IOException failure) {
         if (failure instanceof DockerEngine.RemoteEngineException) {
-            return new Finding(
-                    "",
-                    "engine",
-                    "docker is set to an engine on another machine",
-                    "run the driver on that machine");
+            String evidence = "docker is set to an engine on another machine";
+            return new Finding("", "engine", evidence, "run the driver on that machine");
         }
         String remedy =
                 compose
@@ -88,18 +85,17 @@ public abstract class EngineCheck {
     }
 
     public static List<Finding> controllers(List<Container> containers) {
-        return containers.stream()
-                .filter(one -> one.isRunning() && CONTROLLER.matcher(one.imageName()).matches())
-                .map(
-                        one ->
-                                new Finding(
-                                        "",
-                                        "controller",
-                                        "the container %s (%s) may replace or restart a server during a step"
-                                                .formatted(one.name(), one.imageName()),
-                                        "stop it until the upgrade has ended: docker stop "
-                                                + one.name()))
-                .toList();
+        List<Finding> found = new ArrayList<>();
+        for (Container one : containers) {
+            if (one.isRunning() && CONTROLLER.matcher(one.imageName()).matches()) {
+                String evidence =
+                        "the container %s (%s) may replace or restart a server during a step"
+                                .formatted(one.name(), one.imageName());
+                String remedy = "stop it until the upgrade has ended: docker stop " + one.name();
+                found.add(new Finding("", "controller", evidence, remedy));
+            }
+        }
+        return found;
     }
 
     /**
@@ -157,8 +153,7 @@ public abstract class EngineCheck {
                 plugins.add(engines.get(0).shellIn(image).nacosPlugins());
             }
             settings.replaceAll(
-                    (address, read) ->
-                            read.withPlugins(plugins, mounts.getOrDefault(address, List.of())));
+                    (at, read) -> read.withPlugins(plugins, mounts.getOrDefault(at, List.of())));
         }
         boolean toNacos3 = target.filter(cluster::awaitsFirstNacos3).isPresent();
         boolean hasLogin = platform.context.hasLogin();
@@ -175,10 +170,9 @@ public abstract class EngineCheck {
             Optional<String> seed = platform.saved.secretSeed(toNacos3);
             for (Map.Entry<String, ContainerSettings> node : settings.entrySet()) {
                 List<String> mounted = mounts.getOrDefault(node.getKey(), List.of());
-                ContainerSettings next =
-                        platform.saved.forImage(
-                                node.getValue().forRelease(target.orElseThrow(), seed, mounted),
-                                deployment.nacos2Image());
+                ContainerSettings later =
+                        node.getValue().forRelease(target.orElseThrow(), seed, mounted);
+                ContainerSettings next = platform.saved.forImage(later, deployment.nacos2Image());
                 next.secretVariablesNote().ifPresent(notes::add);
                 next.mountedFilesNote(mounted).ifPresent(notes::add);
                 platform.saved.save(platform.name(node.getKey()), next);
@@ -208,12 +202,10 @@ public abstract class EngineCheck {
                 int console = Nacos3Settings.consolePort(node.getValue().process().properties());
                 Container container = platform.existing(address);
                 if (container.usesHostNetwork() && !taken.add(console)) {
-                    add(
-                            address,
-                            "port-taken",
-                            "the console of Nacos 3.x needs port %d of its machine, which is not free"
-                                    .formatted(console),
-                            "free it, or set nacos.console.port in the server's settings");
+                    String evidence =
+                            "the console of Nacos 3.x needs port %d of its machine, which is not free";
+                    String remedy = "free it, or set nacos.console.port in the server's settings";
+                    add(address, "port-taken", evidence.formatted(console), remedy);
                 }
                 entries = ConsolePorts.choose(container, node.getValue().port(), console, taken);
                 for (String entry : entries) {
@@ -244,17 +236,14 @@ public abstract class EngineCheck {
             throws IOException, InterruptedException {
         Map<String, String> releases = new LinkedHashMap<>();
         List<String> images = ReleaseImages.named(via, deployment.nacos2Image());
+        String own = deployment.image();
         for (DockerEngine engine : engines) {
             findings.addAll(controllers(engine.containers()));
             try {
-                current &=
-                        !isUsable(engine, deployment.image())
-                                || isCurrent(engine, deployment.image());
+                current &= !isUsable(engine, own) || isCurrent(engine, own);
             } catch (IOException e) {
-                add(
-                        "",
-                        "image",
-                        deployment.image() + " does not run Catamaran: " + e.getMessage(),
+                badImage(
+                        own + " does not run Catamaran: " + e.getMessage(),
                         "name an image that was built from Catamaran's Dockerfile. Its Java needs"
                                 + " Docker 20.10.10 or later");
             }
@@ -265,9 +254,7 @@ public abstract class EngineCheck {
                         releases.put(image, ReleaseImages.require(release, way));
                     }
                 } catch (IOException e) {
-                    add(
-                            "",
-                            "image",
+                    badImage(
                             image + " cannot be used: " + e.getMessage(),
                             ReleaseImages.remedy(way));
                 }
@@ -292,12 +279,9 @@ public abstract class EngineCheck {
      * too.
      */
     private void roll(ClusterState cluster, ReleaseImages images) {
-        if (!current
-                && cluster.nodes().stream()
-                        .anyMatch(node -> node.runsRelease(images::needRebuiltLogs))) {
-            add(
-                    "",
-                    "image",
+        List<NodeState> nodes = cluster.nodes();
+        if (!current && nodes.stream().anyMatch(one -> one.runsRelease(images::needRebuiltLogs))) {
+            badImage(
                     deployment.image()
                             + " holds an earlier Catamaran, which cannot rebuild raft logs",
                     "build the image again from the release of this driver");
@@ -307,7 +291,7 @@ public abstract class EngineCheck {
     private boolean isUsable(DockerEngine engine, String image)
             throws IOException, InterruptedException {
         if (image.endsWith(".tar.gz")) {
-            add("", "image", image + " is an archive", "name an image; archives serve only hosts");
+            badImage(image + " is an archive", "name an image; archives serve only hosts");
             return false;
         }
         if (ImageName.floats(image)) {
@@ -315,14 +299,22 @@ public abstract class EngineCheck {
             return false;
         }
         if (engine.imageId(image).isEmpty()) {
-            add(
-                    "",
-                    "image",
-                    engine + " lacks " + image,
-                    "run docker pull " + image + ", or build it");
+            badImage(engine + " lacks " + image, "run docker pull " + image + ", or build it");
             return false;
         }
         return true;
+    }
+
+    protected void notRunning(String address, String evidence) {
+        add(address, "no-container", evidence, "start it, or run catamaran upgrade init again");
+    }
+
+    protected void notePinned(String tag) {
+        notes.add("The running image is kept as " + tag + ", for the way back.");
+    }
+
+    private void badImage(String evidence, String remedy) {
+        add("", "image", evidence, remedy);
     }
 
     protected void readSettings(Member node, DockerEngine engine, Container container)
@@ -365,11 +357,8 @@ public abstract class EngineCheck {
                         .filter(engine.usedPorts()::contains)
                         .toList();
         if (!taken.isEmpty()) {
-            add(
-                    "",
-                    "port-taken",
-                    "%s needs the ports %s beside %s".formatted(who, taken, engine),
-                    "free them");
+            String evidence = "%s needs the ports %s beside %s".formatted(who, taken, engine);
+            add("", "port-taken", evidence, "free them");
         }
     }
 

@@ -48,13 +48,8 @@ public record EngineCleanup(EnginePlatform platform) implements Cleanup {
         }
         for (String address : platform.file.addresses()) {
             String name = platform.name(address);
-            addLocal(
-                    all,
-                    settings,
-                    name + EnginePlatform.WAS_HEALTHY,
-                    name + ".container.json",
-                    name + ".settings.json",
-                    name + ".run.json");
+            addLocal(all, settings, name + EnginePlatform.WAS_HEALTHY, name + ".container.json");
+            addLocal(all, settings, name + ".settings.json", name + ".run.json");
             Container container = platform.existing(address);
             if (container.variables().containsKey(ProcessSettings.VARIABLE)) {
                 throw new IOException(

@@ -41,6 +41,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -80,11 +81,13 @@ public abstract class EnginePlatform implements ServerControl {
 
     /** The port of a trial that shares the machine's ports with the servers and the companion. */
     public static int trialPort(Collection<String> addresses) {
-        return addresses.stream()
-                        .mapToInt(one -> Member.parse(one).orElseThrow().port())
-                        .max()
-                        .orElseThrow()
-                + 20;
+        Stream<Member> members = addresses.stream().map(EnginePlatform::member);
+        return members.mapToInt(Member::port).max().orElseThrow() + 20;
+    }
+
+    /** An address of the upgrade file, whose reader has checked its form. */
+    public static Member member(String address) {
+        return Member.parse(address).orElseThrow();
     }
 
     /** The engine of a node or of the companion. */
@@ -165,12 +168,16 @@ public abstract class EnginePlatform implements ServerControl {
 
     @Override
     public Optional<ProcessSettings> savedSettings(String address) throws IOException {
-        return Optional.of(saved.settings(name(address)).process());
+        return Optional.of(settings(address).process());
     }
 
     @Override
     public Set<String> databaseDigests() throws IOException, InterruptedException {
         return SchemaAnswer.digests(checkSchema(file.addresses().get(0), List.of("--digests")));
+    }
+
+    protected ContainerSettings settings(String address) throws IOException {
+        return saved.settings(name(address));
     }
 
     protected Container existing(String address) throws IOException, InterruptedException {
@@ -283,9 +290,8 @@ public abstract class EnginePlatform implements ServerControl {
             boolean isSwap = request.command().isOfSwap();
             create(preparation, isSwap ? ServerRole.OLD : ServerRole.NACOS1, false);
         }
-        List<String> tool =
-                DockerEngine.runOnce(
-                        "--volumes-from=" + existing(address).id(), deployment.image());
+        String volumes = "--volumes-from=" + existing(address).id();
+        List<String> tool = DockerEngine.runOnce(volumes, deployment.image());
         execute(request, join(tool, change.verb(HOME, options)), Input.of(input));
     }
 
@@ -315,10 +321,9 @@ public abstract class EnginePlatform implements ServerControl {
         }
         String volume = "--volume=" + addedVolume(address).orElseThrow() + ":" + DATA;
         String fill = Bash.script("container/fill-volume.sh", "--strip-components=1");
-        execute(
-                request,
-                DockerEngine.runOnce(volume, "--entrypoint=sh", deployment.image(), "-c", fill),
-                Input.of(Optional.of(copy)));
+        List<String> command =
+                DockerEngine.runOnce(volume, "--entrypoint=sh", deployment.image(), "-c", fill);
+        execute(request, command, Input.of(Optional.of(copy)));
     }
 
     @Override
@@ -331,10 +336,9 @@ public abstract class EnginePlatform implements ServerControl {
             return;
         }
         docker(request, trial(address), "rm", "--force", "--volumes");
-        Member node = Member.parse(address).orElseThrow();
         TrialClient.Exercise exercise =
                 context.trial()
-                        .begin(node, file.contextPath(), saved.settings(name(address)).report());
+                        .begin(member(address), file.contextPath(), settings(address).report());
         try {
             exerciseTrial(address, startTrial(request), exercise);
             provedTrials.add(definition);
@@ -364,7 +368,7 @@ public abstract class EnginePlatform implements ServerControl {
     private boolean hasTrialStarted(String address) throws IOException, InterruptedException {
         Optional<Container> trial = trial(address);
         return trial.isPresent()
-                && saved.settings(name(address)).hasStarted(engine(address).output(trial.get()));
+                && settings(address).hasStarted(engine(address).output(trial.get()));
     }
 
     private void exerciseTrial(String address, Member trial, TrialClient.Exercise exercise)
@@ -484,9 +488,7 @@ public abstract class EnginePlatform implements ServerControl {
     }
 
     protected boolean targetsNacos3() throws IOException {
-        return saved.settings(name(file.addresses().get(0)))
-                .nacos2()
-                .getOrDefault("SPRING_APPLICATION_JSON", "")
-                .contains(Nacos3Settings.PORT);
+        Map<String, String> variables = settings(file.addresses().get(0)).nacos2();
+        return variables.getOrDefault("SPRING_APPLICATION_JSON", "").contains(Nacos3Settings.PORT);
     }
 }

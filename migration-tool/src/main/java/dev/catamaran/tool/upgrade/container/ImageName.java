@@ -17,10 +17,8 @@ public final class ImageName {
     }
 
     public static Finding floatingFinding(String image) {
-        return new Finding(
-                "",
-                "floating-image",
-                image + " may become another release at the next pull",
-                "name the image with a version as its tag, or with a digest");
+        String evidence = image + " may become another release at the next pull";
+        String remedy = "name the image with a version as its tag, or with a digest";
+        return new Finding("", "floating-image", evidence, remedy);
     }
 }

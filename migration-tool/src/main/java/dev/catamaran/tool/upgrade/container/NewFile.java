@@ -43,12 +43,8 @@ public record NewFile(String text, List<String> nodes) {
             String withoutThen =
                     "leave out --then, and name 3.x as the target if catamaran plan shows a direct"
                             + " way";
-            findings.add(
-                    Finding.of(
-                            "",
-                            "unsupported",
-                            e,
-                            more.isEmpty() ? Finding.OTHER_WAYS : withoutThen));
+            String remedy = more.isEmpty() ? Finding.OTHER_WAYS : withoutThen;
+            findings.add(Finding.of("", "unsupported", e, remedy));
         }
         throw StepFailedException.of("no file was written", findings);
     }

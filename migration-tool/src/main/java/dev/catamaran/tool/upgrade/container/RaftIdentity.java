@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -24,12 +25,9 @@ public record RaftIdentity(Optional<String> ip) {
             throws IOException, InterruptedException {
         ByteArrayOutputStream vote = new ByteArrayOutputStream();
         shell.run("[ ! -f %1$s ] || cat %1$s".formatted(VOTE), vote);
-        Optional<String> ip =
-                Pattern.compile("(\\d+(\\.\\d+){3}):\\d")
-                        .matcher(vote.toString(StandardCharsets.ISO_8859_1))
-                        .results()
-                        .map(found -> found.group(1))
-                        .findFirst();
+        String text = vote.toString(StandardCharsets.ISO_8859_1);
+        Matcher voter = Pattern.compile("(\\d+(\\.\\d+){3}):\\d").matcher(text);
+        Optional<String> ip = voter.find() ? Optional.of(voter.group(1)) : Optional.empty();
         return vote.size() == 0 ? Optional.empty() : Optional.of(new RaftIdentity(ip));
     }
 

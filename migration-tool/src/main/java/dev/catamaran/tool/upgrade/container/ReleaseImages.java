@@ -78,11 +78,8 @@ public record ReleaseImages(Map<String, String> releases) {
     }
 
     public String requireImageOf(String release) throws IOException {
-        return imageOf(release)
-                .orElseThrow(
-                        () ->
-                                new IOException(
-                                        "no image of the file holds Nacos %s. Name one again, or plan anew with --take-over"
-                                                .formatted(release)));
+        String missing =
+                "no image of the file holds Nacos %s. Name one again, or plan anew with --take-over";
+        return imageOf(release).orElseThrow(() -> new IOException(missing.formatted(release)));
     }
 }

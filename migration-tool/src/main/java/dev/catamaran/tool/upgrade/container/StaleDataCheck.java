@@ -38,20 +38,18 @@ public final class StaleDataCheck {
             return List.of();
         }
         String folders = String.join(" ", stale);
-        return List.of(
-                new Finding(
-                        address,
-                        CHECK,
-                        "Nacos %s runs, but %s still has %s from an earlier upgrade, so the target would start on stale data"
-                                .formatted(running, EngineCleanup.OLD_DATA, folders),
-                        "if the running server has the data that you want, move that copy aside: %s sh -c 'cd %s && mv %s \"$(mktemp -d earlier-XXXXXX)\"'"
-                                .formatted(exec, EngineCleanup.OLD_DATA, folders)));
+        String evidence =
+                "Nacos %s runs, but %s still has %s from an earlier upgrade, so the target would start on stale data"
+                        .formatted(running, EngineCleanup.OLD_DATA, folders);
+        String remedy =
+                "if the running server has the data that you want, move that copy aside: %s sh -c 'cd %s && mv %s \"$(mktemp -d earlier-XXXXXX)\"'"
+                        .formatted(exec, EngineCleanup.OLD_DATA, folders);
+        return List.of(new Finding(address, CHECK, evidence, remedy));
     }
 
     private static boolean isLater(String release, String running) {
         return MemberVersion.parse(release)
-                        .flatMap(one -> MemberVersion.parse(running).map(one::compareTo))
-                        .orElse(1)
-                > 0;
+                .flatMap(one -> MemberVersion.parse(running).map(now -> one.compareTo(now) > 0))
+                .orElse(true);
     }
 }

@@ -1,6 +1,7 @@
 package dev.catamaran.tool.upgrade.docker;
 
 import static dev.catamaran.tool.upgrade.container.ContainerShell.HOME;
+import static dev.catamaran.tool.upgrade.container.EnginePlatform.member;
 
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.upgrade.container.Container;
@@ -68,23 +69,17 @@ final class DockerCheck extends EngineCheck {
         DockerEngine engine = hosts.engine(address);
         Container container = hosts.container(address).filter(Container::isRunning).orElse(null);
         if (container == null) {
-            add(
-                    address,
-                    "no-container",
-                    "%s has no running container %s"
-                            .formatted(engine, hosts.docker().at(address).name()),
-                    "start it, or run catamaran upgrade init again");
+            String name = hosts.docker().at(address).name();
+            notRunning(address, "%s has no running container %s".formatted(engine, name));
             return;
         }
         containers.put(address, container);
-        Member member = DockerHosts.member(address);
+        Member member = member(address);
         readSettings(member, engine, container);
         boolean direct = engine.isLocal() && isSingle();
-        requireReachable(
-                member,
-                direct || !hosts.usesMachineAddress(address, container)
-                        ? container.addresses().stream().findFirst().orElse(member.host())
-                        : member.host());
+        boolean inside = direct || !hosts.usesMachineAddress(address, container);
+        List<String> own = inside ? container.addresses() : List.of();
+        requireReachable(member, own.isEmpty() ? member.host() : own.get(0));
         findings.addAll(obstacles(member, container, engine.containers()));
         String script = Resources.text("docker/units.sh");
         String units = engine.ask(List.of("sh", "-c", script, "units", container.name()));
@@ -101,16 +96,11 @@ final class DockerCheck extends EngineCheck {
         for (String entry : addedPorts(address, container)) {
             int port = Integer.parseInt(entry.replaceFirst("(.*:|)(\\d+):\\d+", "$2"));
             if (port > 65_535 || used.contains(port)) {
-                add(
-                        address,
-                        "port-taken",
-                        "Nacos 2.x will be called at port %d of its machine, which is not free"
-                                .formatted(port),
-                        "free it");
+                String evidence =
+                        "Nacos 2.x will be called at port %d of its machine, which is not free";
+                add(address, "port-taken", evidence.formatted(port), "free it");
             } else {
-                notes.add(
-                        "%s: port %d will be published too, for Nacos 2.x."
-                                .formatted(address, port));
+                notes.add(address + ": port " + port + " will be published too, for Nacos 2.x.");
             }
         }
     }
@@ -127,7 +117,7 @@ final class DockerCheck extends EngineCheck {
     private List<String> addedPorts(String address, Container container)
             throws IOException, InterruptedException {
         boolean forPeers = !isSingle() && hosts.usesMachineAddress(address, container);
-        int port = DockerInit.portInside(container, DockerHosts.member(address).port());
+        int port = DockerInit.portInside(container, member(address).port());
         return definition(address, container)
                 .missingPorts(port, forPeers ? List.of(1000, 1001, -1000) : List.of(1000));
     }
@@ -137,14 +127,10 @@ final class DockerCheck extends EngineCheck {
         List<Finding> found = new ArrayList<>();
         JsonNode host = container.json().path("HostConfig");
         String subject = "the container " + container + " ";
+        String address = node.toString();
         BiConsumer<String, String> refuse =
                 (check, what) ->
-                        found.add(
-                                new Finding(
-                                        node.toString(),
-                                        check,
-                                        subject + what,
-                                        Finding.OTHER_WAYS));
+                        found.add(new Finding(address, check, subject + what, Finding.OTHER_WAYS));
         if (host.path("AutoRemove").asBoolean(false)) {
             refuse.accept(
                     "supervisor",
@@ -186,14 +172,11 @@ final class DockerCheck extends EngineCheck {
             if (config.path("Links").toString().contains("\"/" + container.name() + ":")
                     || List.of("container:" + container.id(), "container:" + container.name())
                             .contains(config.path("NetworkMode").asString(""))) {
-                found.add(
-                        new Finding(
-                                node.toString(),
-                                "linked-container",
-                                "%s is tied to this very container by --link or --network"
-                                        .formatted(other),
-                                "put both on a network with docker network connect, and recreate %s without that option"
-                                        .formatted(other)));
+                String evidence = other + " is tied to this very container by --link or --network";
+                String remedy =
+                        "put both on a network with docker network connect, and recreate %s without that option"
+                                .formatted(other);
+                found.add(new Finding(address, "linked-container", evidence, remedy));
             }
         }
         return found;
@@ -211,19 +194,16 @@ final class DockerCheck extends EngineCheck {
         }
         String first = file.addresses().get(0);
         for (Node companion : file.companion().stream().toList()) {
-            Member address = DockerHosts.member(companion.address());
+            Member address = member(companion.address());
             Container beside = containers.get(first);
             if (beside == null
                     || !hosts.usesMachineAddress(first, beside)
                     || hosts.container(companion.address()).isPresent()) {
                 continue;
             }
-            if (!address.host().equals(DockerHosts.member(first).host())) {
-                add(
-                        "",
-                        "companion",
-                        "the companion runs beside the first node",
-                        "give it that node's host, and another port");
+            if (!address.host().equals(member(first).host())) {
+                String evidence = "the companion runs beside the first node";
+                add("", "companion", evidence, "give it that node's host, and another port");
             }
             requireFreePorts(hosts.engine(first), "the companion", address.port());
         }
@@ -251,10 +231,8 @@ final class DockerCheck extends EngineCheck {
         engine.ask(List.of("docker", "rm", read.id()));
         Set<String> lost = RunOptions.lostIn(read, container);
         if (!lost.isEmpty()) {
-            unsupported(
-                    address,
-                    "the next container could not have these options of %s: %s"
-                            .formatted(container, String.join(", ", lost)));
+            String evidence = "the next container could not have these options of %s: %s";
+            unsupported(address, evidence.formatted(container, String.join(", ", lost)));
         }
     }
 
@@ -283,10 +261,7 @@ final class DockerCheck extends EngineCheck {
                             addedPorts(address, container),
                             editedFiles(engine, container))
                     .write(saved, hosts.name(address));
-            notes.add(
-                    "The running image is kept as "
-                            + container.pinnedImage()
-                            + ", for the way back.");
+            notePinned(container.pinnedImage());
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.catamaran.tool.upgrade.docker;
 
-import dev.catamaran.tool.model.Member;
+import static dev.catamaran.tool.upgrade.container.EnginePlatform.member;
+
 import dev.catamaran.tool.upgrade.container.Container;
 import dev.catamaran.tool.upgrade.container.DockerEngine;
 import dev.catamaran.tool.upgrade.file.DockerRun;
@@ -29,10 +30,6 @@ record DockerHosts(DockerRun docker, ProgramRunner programs, Ssh ssh) {
     String name(String address) {
         return docker.at(address).name()
                 + (engine(address).isLocal() ? "" : "@" + member(address).host());
-    }
-
-    static Member member(String address) {
-        return Member.parse(address).orElseThrow();
     }
 
     /**

@@ -52,10 +52,9 @@ public record DockerInit(
     }
 
     private DockerEngine engineOf(Member server) {
-        return new DockerEngine(
-                programs,
-                new Ssh(sshConfig),
-                login.isEmpty() ? "" : login + "@" + server.host().replaceAll("[\\[\\]]", ""));
+        String host = server.host().replaceAll("[\\[\\]]", "");
+        String destination = login.isEmpty() ? "" : login + "@" + host;
+        return new DockerEngine(programs, new Ssh(sshConfig), destination);
     }
 
     @Override
@@ -85,11 +84,8 @@ public record DockerInit(
             int port = settings.port();
             // the driver resolves this name itself, since the next container may get another
             // address
-            nodes.put(
-                    engine.isLocal()
-                            ? new Member(named.name().replaceAll("[_.]", "-"), port)
-                            : member.orElseThrow(),
-                    named);
+            String name = named.name().replaceAll("[_.]", "-");
+            nodes.put(engine.isLocal() ? new Member(name, port) : member.orElseThrow(), named);
         } else {
             List<Member> members =
                     members(engine.shell(named).text("cat " + MountPoints.CONF + "/cluster.conf"));
@@ -100,13 +96,10 @@ public record DockerInit(
                                 () -> findings.add(notFound(server.toString(), engineOf(server))));
             }
             if (members.size() < 3) {
-                findings.add(
-                        new Finding(
-                                "",
-                                "too-few-servers",
-                                "cluster.conf lists %d of the three servers that a cluster needs to go on while one is replaced"
-                                        .formatted(members.size()),
-                                Finding.OTHER_WAYS));
+                String evidence =
+                        "cluster.conf lists %d of the three servers that a cluster needs to go on while one is replaced"
+                                .formatted(members.size());
+                findings.add(new Finding("", "too-few-servers", evidence, Finding.OTHER_WAYS));
             }
             if (members.size() < 3 || nodes.size() < members.size()) {
                 return "";
@@ -139,8 +132,7 @@ public record DockerInit(
         DockerEngine engine = engineOf(server);
         List<Container> running = engine.containers("status=running");
         if (engine.isLocal()) {
-            Optional<Container> named =
-                    running.stream().filter(one -> one.isReachedAs(server.host())).findFirst();
+            Optional<Container> named = Container.reachedAs(server.host(), running);
             if (named.isPresent() || !isThisMachine(server.host())) {
                 return named;
             }
@@ -169,17 +161,12 @@ public record DockerInit(
     }
 
     private static Optional<Integer> publishedAs(Container container, int outside) {
-        return container
-                .json()
-                .at("/HostConfig/PortBindings")
-                .propertyStream()
-                .filter(
-                        port ->
-                                port.getValue()
-                                        .findValuesAsString("HostPort")
-                                        .contains("" + outside))
-                .map(port -> Integer.parseInt(port.getKey().replaceFirst("/.*", "")))
-                .findFirst();
+        for (var port : container.json().at("/HostConfig/PortBindings").properties()) {
+            if (port.getValue().findValuesAsString("HostPort").contains("" + outside)) {
+                return Optional.of(Integer.parseInt(port.getKey().replaceFirst("/.*", "")));
+            }
+        }
+        return Optional.empty();
     }
 
     /** The container's own port behind that of a node's address. */
@@ -191,30 +178,23 @@ public record DockerInit(
             throws IOException, InterruptedException {
         Map<String, DockerRun.Location> locations = new LinkedHashMap<>();
         StringBuilder list = new StringBuilder();
-        nodes.forEach(
-                (server, one) -> {
-                    String ssh = engineOf(server).destination();
-                    locations.put(server.toString(), new DockerRun.Location(one.name(), ssh));
-                    String where =
-                            quoted(one.name()) + (ssh.isEmpty() ? "" : ", ssh: " + quoted(ssh));
-                    list.append(
-                            "  - {address: %s, container: %s}\n".formatted(quoted(server), where));
-                });
-        DockerHosts hosts =
-                new DockerHosts(
-                        new DockerRun("", image, nacos2Image, Optional.empty(), locations),
-                        programs,
-                        new Ssh(sshConfig));
+        for (Map.Entry<Member, Container> node : nodes.entrySet()) {
+            String name = node.getValue().name();
+            String ssh = engineOf(node.getKey()).destination();
+            locations.put(node.getKey().toString(), new DockerRun.Location(name, ssh));
+            String where = quoted(name) + (ssh.isEmpty() ? "" : ", ssh: " + quoted(ssh));
+            list.append(
+                    "  - {address: %s, container: %s}\n".formatted(quoted(node.getKey()), where));
+        }
+        DockerRun docker = new DockerRun("", image, nacos2Image, Optional.empty(), locations);
+        DockerHosts hosts = new DockerHosts(docker, programs, new Ssh(sshConfig));
         Map.Entry<Member, Container> first = nodes.entrySet().iterator().next();
         String companion =
                 hosts.usesMachineAddress(first.getKey().toString(), first.getValue())
                         ? Example.companion(List.copyOf(nodes.keySet()))
                         : "nacos-companion:" + first.getKey().port();
-        String config =
-                sshConfig
-                        .map(file -> quoted(file.toAbsolutePath().normalize()))
-                        .map("  ssh-config: %s\n"::formatted)
-                        .orElse("");
+        Optional<String> path = sshConfig.map(file -> quoted(file.toAbsolutePath().normalize()));
+        String config = path.map("  ssh-config: %s\n"::formatted).orElse("");
         return Resources.text("docker/upgrade.yaml")
                         .formatted(quoted(image), quoted(nacos2Image), config, list)
                 + new DockerCheck(hosts, via)

@@ -11,7 +11,6 @@ import dev.catamaran.tool.upgrade.container.ComposeChanges;
 import dev.catamaran.tool.upgrade.container.ConsolePorts;
 import dev.catamaran.tool.upgrade.container.Container;
 import dev.catamaran.tool.upgrade.container.ContainerAddresses;
-import dev.catamaran.tool.upgrade.container.ContainerSettings;
 import dev.catamaran.tool.upgrade.container.ContainerShell;
 import dev.catamaran.tool.upgrade.container.DockerEngine;
 import dev.catamaran.tool.upgrade.container.EngineCheck;
@@ -19,7 +18,6 @@ import dev.catamaran.tool.upgrade.container.EnginePlatform;
 import dev.catamaran.tool.upgrade.container.ImageName;
 import dev.catamaran.tool.upgrade.container.SavedFiles;
 import dev.catamaran.tool.upgrade.file.DockerRun;
-import dev.catamaran.tool.upgrade.file.Node;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
 import dev.catamaran.tool.upgrade.platform.PlatformContext;
 import dev.catamaran.tool.upgrade.platform.Request;
@@ -37,8 +35,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The platform {@code docker}: containers are made by {@code docker create}, with the options of
@@ -77,16 +73,16 @@ public final class DockerPlatform extends EnginePlatform {
     /** A host that several servers share is the machine, and any other local one is a container. */
     private static ContainerAddresses addresses(DockerHosts hosts, UpgradeFile file) {
         Map<String, Predicate<Container>> owners = new HashMap<>();
-        Stream.concat(file.nodes().stream(), file.companion().stream())
-                .map(Node::address)
-                .collect(Collectors.groupingBy(address -> DockerHosts.member(address).host()))
-                .forEach(
-                        (host, addresses) -> {
-                            DockerRun.Location location = hosts.docker().at(addresses.get(0));
-                            if (addresses.size() == 1 && location.ssh().isEmpty()) {
-                                owners.put(host, one -> one.name().equals(location.name()));
-                            }
-                        });
+        List<String> addresses = new ArrayList<>(file.addresses());
+        file.companion().ifPresent(companion -> addresses.add(companion.address()));
+        List<String> names = addresses.stream().map(address -> member(address).host()).toList();
+        for (String address : addresses) {
+            String host = member(address).host();
+            DockerRun.Location location = hosts.docker().at(address);
+            if (names.indexOf(host) == names.lastIndexOf(host) && location.ssh().isEmpty()) {
+                owners.put(host, one -> one.name().equals(location.name()));
+            }
+        }
         return new ContainerAddresses(
                 DockerEngine.local(hosts.programs()), "status=running", owners);
     }
@@ -114,10 +110,6 @@ public final class DockerPlatform extends EnginePlatform {
 
     private SavedContainer original(String address) throws IOException {
         return SavedContainer.read(saved, name(address));
-    }
-
-    private ContainerSettings settings(String address) throws IOException {
-        return saved.settings(name(address));
     }
 
     @Override
@@ -152,10 +144,8 @@ public final class DockerPlatform extends EnginePlatform {
             throws IOException, StepFailedException, InterruptedException {
         execute(request, definition.createCommand(), definition.createInput());
         for (String network : definition.networks().keySet()) {
-            if (engine(request.address())
-                    .container(definition.name())
-                    .filter(one -> one.networks().has(network))
-                    .isEmpty()) {
+            Optional<Container> made = engine(request.address()).container(definition.name());
+            if (made.isEmpty() || !made.get().networks().has(network)) {
                 execute(request, definition.connectCommand(network), Input.NONE);
             }
         }
@@ -163,10 +153,8 @@ public final class DockerPlatform extends EnginePlatform {
 
     private ContainerDefinition release(String address, String release)
             throws IOException, InterruptedException {
-        return nacos(
-                address,
-                releases().requireImageOf(release),
-                NacosReleases.isNacos3(NacosReleases.version(release)));
+        String image = releases().requireImageOf(release);
+        return nacos(address, image, NacosReleases.isNacos3(NacosReleases.version(release)));
     }
 
     private ContainerDefinition nacos(String address, String image, boolean isNacos3)
@@ -193,14 +181,11 @@ public final class DockerPlatform extends EnginePlatform {
                 pinned.isEmpty()
                         ? !ImageName.floats(definition.image())
                         : pinned.equals(engine.imageId(definition.image()));
-        create(
-                request,
-                sameName ? definition : definition.withImage(original.pinnedImage(), Map.of()));
+        String image = sameName ? definition.image() : original.pinnedImage();
+        create(request, definition.withImage(image, Map.of()));
         if (original.editedFiles().length > 0) {
-            execute(
-                    request,
-                    List.of("docker", "cp", "-", definition.name() + ":/"),
-                    out -> out.write(original.editedFiles()));
+            List<String> copy = List.of("docker", "cp", "-", definition.name() + ":/");
+            execute(request, copy, out -> out.write(original.editedFiles()));
         }
     }
 
@@ -223,11 +208,11 @@ public final class DockerPlatform extends EnginePlatform {
 
     private ContainerDefinition companion(String address) throws IOException {
         String first = file.addresses().get(0);
-        Member at = DockerHosts.member(address);
+        Member at = member(address);
         ContainerDefinition companion =
                 helper(first, docker.at(address).name(), settings(first).companion(), at.port())
                         .with(List.of("--restart=unless-stopped"));
-        return at.host().equals(DockerHosts.member(first).host())
+        return at.host().equals(member(first).host())
                 ? published(first, companion, at.port(), at.port() + 1000, at.port() + 1001)
                 : companion.with(List.of("--network-alias=" + at.host()));
     }
@@ -243,8 +228,7 @@ public final class DockerPlatform extends EnginePlatform {
     /** Publishes a helper's ports only where the server's is, since it serves the same configs. */
     private ContainerDefinition published(String node, ContainerDefinition helper, int... ports)
             throws IOException {
-        return helper.with(
-                original(node).definition().publishLike(DockerHosts.member(node).port(), ports));
+        return helper.with(original(node).definition().publishLike(member(node).port(), ports));
     }
 
     private ContainerDefinition trialOf(String address) throws IOException {
@@ -271,7 +255,7 @@ public final class DockerPlatform extends EnginePlatform {
                         ? trial(address)
                                 .flatMap(one -> one.addresses().stream().findFirst())
                                 .orElseThrow(() -> new IOException("it did not start"))
-                        : DockerHosts.member(address).host();
+                        : member(address).host();
         return new Member(host, trialPort(file.addresses()));
     }
 
@@ -284,20 +268,11 @@ public final class DockerPlatform extends EnginePlatform {
     private List<String> schema(String address, String... words) throws IOException {
         ContainerDefinition server = original(address).definition();
 
-        List<String> run =
-                join(
-                        List.of(
-                                "docker",
-                                "run",
-                                "--rm",
-                                "-i",
-                                "--log-driver=none",
-                                "--entrypoint=sh",
-                                "--network=container:" + server.name()),
-                        server.sharedMounts());
-        return join(
-                join(run, docker.image(), "-c", Resources.text("docker/schema.sh"), "schema"),
-                words);
+        List<String> run = List.of("docker", "run", "--rm", "-i", "--log-driver=none");
+        run = join(run, "--entrypoint=sh", "--network=container:" + server.name());
+        run = join(run, server.sharedMounts());
+        run = join(run, docker.image(), "-c", Resources.text("docker/schema.sh"), "schema");
+        return join(run, words);
     }
 
     @Override
@@ -319,10 +294,8 @@ public final class DockerPlatform extends EnginePlatform {
     @Override
     public void applySchema(Request request, List<String> options)
             throws IOException, StepFailedException, InterruptedException {
-        execute(
-                request,
-                join(schema(request.address(), "apply"), options),
-                settingsInput(request.address()));
+        String address = request.address();
+        execute(request, join(schema(address, "apply"), options), settingsInput(address));
     }
 
     /** The address is the machine's, which stays. */
@@ -371,8 +344,9 @@ public final class DockerPlatform extends EnginePlatform {
             return changes.write(saved, name(address) + ".")
                     + " Until then, Compose may start the old release again.";
         }
-        saved.write(name(address) + ".env", now.envFile());
-        String line = now.runLine(saved.folder().resolve(name(address) + ".env"));
+        String envFile = name(address) + ".env";
+        saved.write(envFile, now.envFile());
+        String line = now.runLine(saved.folder().resolve(envFile));
         if (now.mayHaveSecretOptions()) {
             saved.write(name(address) + ".sh", line + "\n");
             line = "sh " + Bash.quoted(saved.folder().resolve(name(address) + ".sh").toString());

@@ -77,14 +77,13 @@ final class RunOptions {
                 && !host.path("UTSMode").asString("").equals("host")) {
             all.add("hostname", hostname);
         }
-        config.path("Labels")
-                .forEachEntry(
-                        (key, value) -> {
-                            if (!value.equals(image.path("Labels").path(key))
-                                    && !key.equals(ContainerDefinition.LABEL)) {
-                                all.add("label", key + "=" + value.asString());
-                            }
-                        });
+        for (Map.Entry<String, JsonNode> label : config.path("Labels").properties()) {
+            String key = label.getKey();
+            if (!label.getValue().equals(image.path("Labels").path(key))
+                    && !key.equals(ContainerDefinition.LABEL)) {
+                all.add("label", key + "=" + label.getValue().asString());
+            }
+        }
         Map<String, String> variables = new TreeMap<>(container.variables());
         Set<String> ofImage =
                 image.path("Env").valueStream().map(JsonNode::asString).collect(Collectors.toSet());
@@ -126,15 +125,11 @@ final class RunOptions {
     private void addLimitsAndPorts(JsonNode host) {
         int retries = host.at("/RestartPolicy/MaximumRetryCount").asInt(0);
         add("restart", text(host, "RestartPolicy/Name") + (retries > 0 ? ":" + retries : ""));
-        add(
-                "cpus",
-                BigDecimal.valueOf(host.path("NanoCpus").asLong(0), 9)
-                        .stripTrailingZeros()
-                        .toPlainString());
+        BigDecimal cpus = BigDecimal.valueOf(host.path("NanoCpus").asLong(0), 9);
+        add("cpus", cpus.stripTrailingZeros().toPlainString());
         for (JsonNode limit : host.path("Ulimits")) {
-            add(
-                    "ulimit",
-                    text(limit, "Name") + "=" + text(limit, "Soft") + ":" + text(limit, "Hard"));
+            String range = text(limit, "Soft") + ":" + text(limit, "Hard");
+            add("ulimit", text(limit, "Name") + "=" + range);
         }
         for (JsonNode link : host.path("Links")) {
             add("link", link.asString().replaceFirst("^/(.*):.*/", "$1:"));
@@ -151,12 +146,8 @@ final class RunOptions {
 
     /** An anonymous volume is named too, so that the next container gets its files. */
     private void addMounts(JsonNode container) {
-        for (JsonNode mount :
-                container
-                        .path("Mounts")
-                        .valueStream()
-                        .sorted(Comparator.comparing(one -> text(one, "Destination")))
-                        .toList()) {
+        Comparator<JsonNode> byTarget = Comparator.comparing(one -> text(one, "Destination"));
+        for (JsonNode mount : container.path("Mounts").valueStream().sorted(byTarget).toList()) {
             String target = text(mount, "Destination");
             boolean bind = text(mount, "Type").equals("bind");
             String mode = bind ? text(mount, "Mode") : "";
@@ -178,16 +169,13 @@ final class RunOptions {
     private void addHealthCheck(JsonNode check, JsonNode ofImage) {
         List<String> test = check.path("Test").valueStream().map(JsonNode::asString).toList();
         if (test.size() > 1 && !check.equals(ofImage)) {
-            add(
-                    "health-cmd",
-                    test.get(0).equals("CMD")
-                            ? Bash.line(test.subList(1, test.size()))
-                            : test.get(1));
+            boolean isWords = test.get(0).equals("CMD");
+            add("health-cmd", isWords ? Bash.line(test.subList(1, test.size())) : test.get(1));
             for (String field : List.of("Interval", "Timeout", "StartPeriod")) {
                 if (check.has(field)) {
-                    add(
-                            "health" + field.replaceAll("[A-Z]", "-$0").toLowerCase(Locale.ROOT),
-                            check.path(field).asLong() / 1_000_000 + "ms");
+                    String flag =
+                            "health" + field.replaceAll("[A-Z]", "-$0").toLowerCase(Locale.ROOT);
+                    add(flag, check.path(field).asLong() / 1_000_000 + "ms");
                 }
             }
         }

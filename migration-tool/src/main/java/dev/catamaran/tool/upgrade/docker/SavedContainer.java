@@ -52,9 +52,8 @@ record SavedContainer(
 
     /** Its definition with the data on a volume. */
     ContainerDefinition durable() {
-        return definition.with(
-                volume().map(name -> "--volume=" + name + ":" + EnginePlatform.DATA).stream()
-                        .toList());
+        String mount = "--volume=" + addedVolume + ":" + EnginePlatform.DATA;
+        return definition.with(addedVolume.isEmpty() ? List.of() : List.of(mount));
     }
 
     ContainerDefinition successor(String image, Map<String, String> variables) {

@@ -87,12 +87,8 @@ class ApiClient implements ObjectReader {
             tls.init(null, trust.getTrustManagers(), null);
             String host = System.getenv().getOrDefault("KUBERNETES_SERVICE_HOST", "");
             String port = System.getenv("KUBERNETES_SERVICE_PORT");
-            URI server =
-                    URI.create(
-                            "https://"
-                                    + (host.contains(":") ? "[" + host + "]" : host)
-                                    + ":"
-                                    + port);
+            String literal = host.contains(":") ? "[" + host + "]" : host;
+            URI server = URI.create("https://" + literal + ":" + port);
             return new ApiClient(tls, server, ACCOUNT.resolve("token"), target, execLimit);
         } catch (GeneralSecurityException e) {
             throw new IOException("the cluster's certificate cannot be used: " + e.getMessage(), e);
@@ -123,16 +119,18 @@ class ApiClient implements ObjectReader {
 
     /** Returns a pod as the API server would admit it, without making it. */
     JsonNode tryPod(JsonNode pod) throws IOException, InterruptedException {
-        String path =
-                Kind.POD.path(namespace, Json.name(pod)) + "?fieldManager=catamaran&dryRun=All";
-        return Json.parse(ok(send("PATCH", path, "apply-patch+yaml", pod.toString())));
+        return Json.parse(apply(Kind.POD, pod, "dryRun=All"));
     }
 
     /** Creates or updates one of the driver's own objects. */
     void apply(Kind kind, JsonNode object) throws IOException, InterruptedException {
-        String path =
-                kind.path(namespace, Json.name(object)) + "?fieldManager=catamaran&force=true";
-        ok(send("PATCH", path, "apply-patch+yaml", object.toString()));
+        apply(kind, object, "force=true");
+    }
+
+    private String apply(Kind kind, JsonNode object, String option)
+            throws IOException, InterruptedException {
+        String path = kind.path(namespace, Json.name(object)) + "?fieldManager=catamaran&" + option;
+        return ok(send("PATCH", path, "apply-patch+yaml", object.toString()));
     }
 
     /**
@@ -142,10 +140,8 @@ class ApiClient implements ObjectReader {
      */
     JsonNode patch(Kind kind, String name, JsonNode operations, boolean dryRun)
             throws IOException, InterruptedException {
-        String path =
-                kind.path(namespace, name)
-                        + "?fieldManager=catamaran"
-                        + (dryRun ? "&dryRun=All" : "");
+        String query = "?fieldManager=catamaran" + (dryRun ? "&dryRun=All" : "");
+        String path = kind.path(namespace, name) + query;
         return Json.parse(ok(send("PATCH", path, "json-patch+json", operations.toString())));
     }
 
@@ -237,13 +233,11 @@ class ApiClient implements ObjectReader {
         }
         return http.execute(
                 request.build(),
-                response ->
-                        new Response(
-                                method + " " + uri.getPath(),
-                                response.getCode(),
-                                response.getEntity() == null
-                                        ? ""
-                                        : EntityUtils.toString(response.getEntity(), UTF_8)));
+                response -> {
+                    var entity = response.getEntity();
+                    String text = entity == null ? "" : EntityUtils.toString(entity, UTF_8);
+                    return new Response(method + " " + uri.getPath(), response.getCode(), text);
+                });
     }
 
     /** The kubelet renews the token in its file. */

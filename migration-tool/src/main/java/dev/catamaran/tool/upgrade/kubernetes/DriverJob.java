@@ -97,15 +97,10 @@ record DriverJob(PodTemplates templates) {
             allow(rules, listed, "", "list", List.of());
         }
         ObjectNode binding = Kind.ROLE_BINDING.named(name());
-        binding.putObject("roleRef")
-                .put("apiGroup", Kind.ROLE.group())
-                .put("kind", "Role")
-                .put("name", name());
-        binding.putArray("subjects")
-                .addObject()
-                .put("kind", "ServiceAccount")
-                .put("name", name())
-                .put("namespace", templates.target().namespace());
+        ObjectNode reference = binding.putObject("roleRef").put("apiGroup", Kind.ROLE.group());
+        reference.put("kind", "Role").put("name", name());
+        ObjectNode subject = binding.putArray("subjects").addObject().put("kind", "ServiceAccount");
+        subject.put("name", name()).put("namespace", templates.target().namespace());
         return List.of(Kind.SERVICE_ACCOUNT.named(name()), role, binding);
     }
 

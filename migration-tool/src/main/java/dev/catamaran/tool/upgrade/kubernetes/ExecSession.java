@@ -72,11 +72,9 @@ final class ExecSession implements WebSocket.Listener {
         }
         JsonNode result = Json.parse(status.toString(UTF_8));
         if (!Json.text(result, "/status").equals("Success")) {
-            throw new IOException(
-                    "a command failed (exit code %s): %s"
-                            .formatted(
-                                    result.at("/details/causes/0/message").asString("unknown"),
-                                    new CommandProcess.Output(1, "", err.toString(UTF_8)).error()));
+            String code = result.at("/details/causes/0/message").asString("unknown");
+            String error = new CommandProcess.Output(1, "", err.toString(UTF_8)).error();
+            throw new IOException("a command failed (exit code %s): %s".formatted(code, error));
         }
     }
 

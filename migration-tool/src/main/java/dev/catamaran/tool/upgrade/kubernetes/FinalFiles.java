@@ -35,17 +35,14 @@ final class FinalFiles {
         placed.withObject("/metadata").set("namespace", statefulSet.at("/metadata/namespace"));
         Map<String, String> files = new LinkedHashMap<>();
         String manifest = objects.stream().map(YamlText::of).collect(Collectors.joining("---\n"));
-        files.put(
-                MANIFEST,
-                "# Nacos as it runs now. It needs the Secret of " + SECRET + ".\n" + manifest);
+        String head = "# Nacos as it runs now. It needs the Secret of " + SECRET + ".\n";
+        files.put(MANIFEST, head + manifest);
         files.put(SECRET, "# The variables of Nacos, with its secrets.\n" + YamlText.of(placed));
         if (isOfHelm(statefulSet)) {
             // charts join repository and tag with a colon, which also suits NAME@sha256:DIGEST
             int colon = image.lastIndexOf(':');
-            JsonNode named =
-                    Json.object()
-                            .put("repository", image.substring(0, colon))
-                            .put("tag", image.substring(colon + 1));
+            ObjectNode named = Json.object().put("repository", image.substring(0, colon));
+            named.put("tag", image.substring(colon + 1));
             ObjectNode values = Json.object().set("image", named);
             values.putObject("nacos").set("image", named);
             files.put(
@@ -136,12 +133,11 @@ final class FinalFiles {
             before.propertyNames().stream()
                     .filter(key -> !after.has(key))
                     .forEach(changed::putNull);
-            after.forEachEntry(
-                    (key, value) -> {
-                        if (!value.equals(before.path(key))) {
-                            changed.set(key, difference(key, before.path(key), value));
-                        }
-                    });
+            for (String key : after.propertyNames()) {
+                if (!after.path(key).equals(before.path(key))) {
+                    changed.set(key, difference(key, before.path(key), after.path(key)));
+                }
+            }
             return changed;
         }
         if (!field.matches("containers|initContainers|env|volumes|volumeMounts")) {

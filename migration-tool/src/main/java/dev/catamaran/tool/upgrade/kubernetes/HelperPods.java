@@ -50,7 +50,7 @@ record HelperPods(ApiClient api, Waiter waiter, PodTemplates templates) {
 
     Optional<String> logIfCompanionEnded(ContainerSettings settings)
             throws IOException, InterruptedException {
-        Pod pod = new Pod(api.get(Kind.POD, templates.names().companionPod()));
+        Pod pod = api.pod(templates.names().companionPod());
         String container = templates.workload().container();
         if (!pod.hasCrashed(container)) {
             return Optional.empty();
@@ -89,7 +89,7 @@ record HelperPods(ApiClient api, Waiter waiter, PodTemplates templates) {
             waiter.until(
                     "it to be ready",
                     () -> {
-                        if (new Pod(api.get(Kind.POD, name)).isTerminated(container)) {
+                        if (api.pod(name).isTerminated(container)) {
                             throw new IOException("it did not start");
                         }
                         if (!client.isReady(address)) {
@@ -163,9 +163,8 @@ record HelperPods(ApiClient api, Waiter waiter, PodTemplates templates) {
 
     private void create(String name, JsonNode template) throws IOException, InterruptedException {
         remove(name);
-        waiter.until(
-                "an earlier pod " + name + " to end",
-                () -> api.find(Kind.POD, name).isEmpty() ? "" : "it still exists");
+        Waiter.Condition gone = () -> api.has(Kind.POD, name) ? "it still exists" : "";
+        waiter.until("an earlier pod " + name + " to end", gone);
         api.apply(Kind.POD, Json.pod(name, template));
     }
 

@@ -36,9 +36,7 @@ record InPlaceStop(ApiClient api, Waiter waiter, int servers, Consumer<String> l
         if (!pod.runs(container)) {
             return false;
         }
-        int index =
-                Json.list(pod.json(), "/spec/containers")
-                        .indexOf(Json.container(pod.json(), container));
+        int index = Json.names(pod.json(), "/spec/containers").indexOf(container);
         String path = "/spec/containers/%d/image".formatted(index);
         JsonNode change = Workload.add(path, pod.image(container) + SUFFIX);
         try {

@@ -28,6 +28,7 @@ import java.util.OptionalInt;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -129,24 +130,21 @@ public final class JobLauncher {
 
     private boolean joinsRunningJob(String arguments)
             throws IOException, Refused, InterruptedException {
-        Optional<JsonNode> job = kubectl.find(Kind.JOB, name);
-        if (job.isEmpty()) {
+        JsonNode job = kubectl.find(Kind.JOB, name).orElse(null);
+        if (job == null) {
             return false;
         }
-        String running =
-                job.get().at("/metadata/annotations").path(DriverJob.ARGUMENTS).asString("");
+        String running = job.at("/metadata/annotations").path(DriverJob.ARGUMENTS).asString("");
         if (running.isEmpty()) {
-            throw refusal(
-                    "job-exists",
-                    "the driver adds a Job " + name + ", and there is one",
-                    "remove or rename yours");
+            String evidence = "the driver adds a Job " + name + ", and there is one";
+            throw refusal("job-exists", evidence, "remove or rename yours");
         }
-        if (running.equals(arguments) && !hasEnded(job.get())) {
+        if (running.equals(arguments) && !hasEnded(job)) {
             progress.accept("following the Job " + name + ", which an earlier command started");
             return true;
         }
         Optional<Pod> pod = newestPod().filter(Pod::isRunning);
-        if (!hasEnded(job.get())
+        if (!hasEnded(job)
                 && (pod.isEmpty()
                         || !kubectl.run("logs", "--tail=1", pod.get().name())
                                 .startsWith(EXIT_LINE))) {
@@ -192,9 +190,8 @@ public final class JobLauncher {
                 .ifPresent(secrets -> spec.set("imagePullSecrets", secrets));
         // the driver's claim may be bound to a node that was chosen without this affinity
         boolean namesNodes = spec.path("affinity").findValue("matchFields") != null;
-        if (kubectl.find(Kind.CLAIM, name)
-                .filter(claim -> namesNodes || !PodTemplates.isHelper(claim))
-                .isPresent()) {
+        Optional<JsonNode> claim = kubectl.find(Kind.CLAIM, name);
+        if (claim.isPresent() && (namesNodes || !PodTemplates.isHelper(claim.get()))) {
             spec.remove("affinity");
         }
         try {
@@ -204,10 +201,8 @@ public final class JobLauncher {
             }
         } catch (IOException e) {
             remove();
-            throw refusal(
-                    "driver-pod",
-                    "the driver's pod or claim is not admitted: " + e.getMessage(),
-                    "raise that quota, or let the policy allow it");
+            String why = "the driver's pod or claim is not admitted: " + e.getMessage();
+            throw refusal("driver-pod", why, "raise that quota, or let the policy allow it");
         }
         kubectl.apply(List.of(driver), false);
         progress.accept(
@@ -241,25 +236,21 @@ public final class JobLauncher {
     }
 
     private void giveUp(Optional<Pod> pod) throws IOException, Refused, InterruptedException {
-        String why =
-                "the driver's pod does not start: "
-                        + pod.map(Pod::problem)
-                                .orElse("a quota or policy forbids it; see kubectl get events");
+        String forbidden = "a quota or policy forbids it; see kubectl get events";
+        String why = "the driver's pod does not start: " + pod.map(Pod::problem).orElse(forbidden);
         remove();
         if (!shown.isEmpty()) {
             throw new IOException(why);
         }
         // it holds nothing, and would keep its class for the next attempt
-        if (kubectl.find(Kind.CLAIM, name)
-                .filter(claim -> Json.text(claim, "/status/phase").equals("Pending"))
-                .isPresent()) {
+        Optional<JsonNode> claim = kubectl.find(Kind.CLAIM, name);
+        if (claim.isPresent() && Json.text(claim.get(), "/status/phase").equals("Pending")) {
             kubectl.run("delete", Kind.CLAIM.resource, name);
         }
-        throw refusal(
-                "driver-pod",
-                why,
+        String remedy =
                 "correct image, or for an unbound claim storage-class and storage-size, in "
-                        + source);
+                        + source;
+        throw refusal("driver-pod", why, remedy);
     }
 
     private Optional<Pod> newestPod() throws IOException, InterruptedException {
@@ -271,10 +262,8 @@ public final class JobLauncher {
 
     /** Shows a pod's log until the verb has ended, or the pod or the connection. */
     private OptionalInt showLog(Pod pod) throws IOException {
-        Process logs =
-                kubectl.command("logs", "--follow", pod.name())
-                        .redirectError(Redirect.DISCARD)
-                        .start();
+        ProcessBuilder command = kubectl.command("logs", "--follow", pod.name());
+        Process logs = command.redirectError(Redirect.DISCARD).start();
         try (BufferedReader lines = logs.inputReader(UTF_8)) {
             int number = 0;
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
@@ -295,29 +284,24 @@ public final class JobLauncher {
     /** Copies the results to this machine, and returns the verb's output. */
     private String fetch(Pod pod) throws IOException, InterruptedException {
         Path dir = source.toAbsolutePath().resolveSibling(target.dir()).normalize();
-        String out =
-                inPod(
-                        pod,
-                        "cat %s/runs/$%s/out".formatted(Workspace.MOUNTED, DriverJob.RUN_VARIABLE));
-        for (String result :
-                inPod(pod, RESULTS)
-                        .lines()
-                        .filter(line -> line.matches("\\w+(/\\w[\\w.-]*)+"))
-                        .toList()) {
+        String printOut =
+                "cat %s/runs/$%s/out".formatted(Workspace.MOUNTED, DriverJob.RUN_VARIABLE);
+        String out = inPod(pod, printOut);
+        Stream<String> listed = inPod(pod, RESULTS).lines();
+        for (String result : listed.filter(line -> line.matches("\\w+(/\\w[\\w.-]*)+")).toList()) {
             Path copy = dir.resolve(result);
             Files.createDirectories(copy.resolveSibling(".").normalize());
-            PrivateFile.replace(
-                    copy, inPod(pod, "cat " + Workspace.MOUNTED + "/" + result).getBytes(UTF_8));
-            out = replacePath(out, Workspace.MOUNTED + "/" + result, copy);
+            String path = Workspace.MOUNTED + "/" + result;
+            PrivateFile.replace(copy, inPod(pod, "cat " + path).getBytes(UTF_8));
+            out = replacePath(out, path, copy);
         }
         return replacePath(out, FILE, source);
     }
 
     private static String replacePath(String out, String inPod, Path here) {
         String quoted = Json.of(here.toString()).toString();
-        return out.replace(
-                inPod,
-                out.startsWith("{") ? quoted.substring(1, quoted.length() - 1) : here.toString());
+        String escaped = quoted.substring(1, quoted.length() - 1);
+        return out.replace(inPod, out.startsWith("{") ? escaped : here.toString());
     }
 
     private String inPod(Pod pod, String script) throws IOException, InterruptedException {

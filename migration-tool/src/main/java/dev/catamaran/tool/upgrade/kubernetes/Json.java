@@ -57,6 +57,11 @@ final class Json {
         return node.at(pointer).valueStream().toList();
     }
 
+    /** The {@code name} of each entry of a list. */
+    static List<String> names(JsonNode node, String pointer) {
+        return node.at(pointer).valueStream().map(entry -> text(entry, "/name")).toList();
+    }
+
     /** The entry of a list with this {@code name}; a missing node if there is none. */
     static JsonNode named(JsonNode list, String name) {
         return list.valueStream()
@@ -68,6 +73,11 @@ final class Json {
     /** A container of a pod or template; a missing node if there is none. */
     static JsonNode container(JsonNode pod, String name) {
         return named(pod.at("/spec/containers"), name);
+    }
+
+    /** Appends an entry with this {@code name} to a list, which may be missing. */
+    static ObjectNode addNamed(ObjectNode parent, String list, String name) {
+        return parent.withArrayProperty(list).addObject().put("name", name);
     }
 
     static void remove(ObjectNode parent, String list, Predicate<JsonNode> unwanted) {
@@ -87,10 +97,8 @@ final class Json {
         ObjectNode secret = Kind.SECRET.named(name);
         ObjectNode data = secret.putObject("data");
         Base64.Encoder base64 = Base64.getEncoder();
-        new TreeMap<>(values)
-                .forEach(
-                        (key, value) ->
-                                data.put(key, base64.encodeToString(value.getBytes(UTF_8))));
+        Map<String, String> sorted = new TreeMap<>(values);
+        sorted.forEach((key, value) -> data.put(key, base64.encodeToString(value.getBytes(UTF_8))));
         return secret;
     }
 

@@ -41,13 +41,9 @@ enum Kind {
 
     /** The API's path of an object; of the list if the name is empty or a query. */
     String path(String namespace, String name) {
-        return "/%s/%s/namespaces/%s/%s%s"
-                .formatted(
-                        group().isEmpty() ? "api" : "apis",
-                        apiVersion,
-                        namespace,
-                        resource,
-                        name.isEmpty() || name.startsWith("?") ? name : "/" + name);
+        String root = group().isEmpty() ? "api" : "apis";
+        String rest = name.isEmpty() || name.startsWith("?") ? name : "/" + name;
+        return "/%s/%s/namespaces/%s/%s%s".formatted(root, apiVersion, namespace, resource, rest);
     }
 
     /** An object with nothing but its name. */

@@ -23,10 +23,8 @@ record Kubectl(String context, String namespace) implements ObjectReader {
 
     /** The current context, and its namespace unless another is named. */
     static Kubectl current(Optional<String> namespace) throws IOException, InterruptedException {
-        JsonNode config =
-                Json.parse(
-                        new Kubectl("", "default")
-                                .run("config", "view", "--minify", "--output=json"));
+        Kubectl plain = new Kubectl("", "default");
+        JsonNode config = Json.parse(plain.run("config", "view", "--minify", "--output=json"));
         return new Kubectl(
                 Json.text(config, "/current-context"),
                 namespace.orElse(config.at("/contexts/0/context/namespace").asString("default")));
@@ -83,14 +81,8 @@ record Kubectl(String context, String namespace) implements ObjectReader {
      */
     String exec(Kubernetes target, String pod, String script)
             throws IOException, InterruptedException {
-        return run(
-                "exec",
-                target.isDeployment() ? "deployment/" + target.workload() : pod,
-                "--container=" + target.container(),
-                "--",
-                "sh",
-                "-c",
-                script);
+        String where = target.isDeployment() ? "deployment/" + target.workload() : pod;
+        return run("exec", where, "--container=" + target.container(), "--", "sh", "-c", script);
     }
 
     /** Whether a driver runs, or has begun an upgrade that has not ended. */

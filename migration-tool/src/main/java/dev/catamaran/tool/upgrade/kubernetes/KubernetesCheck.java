@@ -73,7 +73,6 @@ final class KubernetesCheck {
             return CheckResult.of(findings);
         }
         PodTemplates templates = new PodTemplates(workload, target, file.addresses());
-        Waiter waiter = new Waiter(api, file.times().start(), context.ticker());
         boolean staged = file.hasMembers();
         if (staged) {
             companion(templates);
@@ -84,7 +83,7 @@ final class KubernetesCheck {
             context.log().accept("  checking " + address);
             node(address, new PodData(api, workspace, workload), accepted);
         }
-        NextPodsCheck next = new NextPodsCheck(api, waiter, context, workload, machines);
+        NextPodsCheck next = new NextPodsCheck(api, context, workload, machines);
         if (isLive && !oldPods.isEmpty()) {
             next.keepImageAndData(oldPods.get(0));
         }
@@ -110,7 +109,7 @@ final class KubernetesCheck {
         // a faulty reading must not replace the one that the members were started from
         boolean sound = ContainerSettings.areSound(settings.values());
         if (sound) {
-            changes(new WorkloadControl(api, waiter, next.templates()));
+            changes(new WorkloadControl(api, Waiter.of(api, context), next.templates()));
             next.admission(settings.values().iterator().next(), oldPods);
         }
         // nor may a reading of servers that the driver has put there
@@ -190,21 +189,15 @@ final class KubernetesCheck {
         String name = templates.names().companion();
         String address = name + ":" + templates.port();
         if (file.companion().filter(one -> one.address().equals(address)).isEmpty()) {
-            add(
-                    "",
-                    "companion",
-                    "the driver runs the companion at " + address,
-                    "write that as companion");
+            String evidence = "the driver runs the companion at " + address;
+            add("", "companion", evidence, "write that as companion");
         }
         for (Kind kind : List.of(Kind.SERVICE, Kind.STATEFUL_SET)) {
-            if (api.find(kind, name)
-                    .filter(one -> !one.path("spec").toString().contains(PodTemplates.HELPER_LABEL))
-                    .isPresent()) {
-                add(
-                        "",
-                        "service-exists",
-                        "the driver adds a %s %s, and there is one".formatted(kind.title, name),
-                        "remove or rename yours");
+            Optional<String> spec = api.find(kind, name).map(one -> one.path("spec").toString());
+            if (spec.isPresent() && !spec.get().contains(PodTemplates.HELPER_LABEL)) {
+                String evidence =
+                        "the driver adds a %s %s, and there is one".formatted(kind.title, name);
+                add("", "service-exists", evidence, "remove or rename yours");
             }
         }
     }
@@ -213,11 +206,8 @@ final class KubernetesCheck {
             throws IOException, InterruptedException {
         Pod pod = api.findPod(Kubernetes.pod(address)).filter(Pod::isRunning).orElse(null);
         if (pod == null) {
-            add(
-                    address,
-                    "no-container",
-                    "its pod does not run",
-                    "wait for it, or run catamaran upgrade init again");
+            String remedy = "wait for it, or run catamaran upgrade init again";
+            add(address, "no-container", "its pod does not run", remedy);
             return;
         }
         machines.add(pod.node());
@@ -252,11 +242,11 @@ final class KubernetesCheck {
         PodTemplates templates = set.templates();
         ContainerSettings first = settings.values().iterator().next();
         if (settings.values().stream().map(ContainerSettings::nacos2).distinct().count() > 1) {
-            add(
-                    "",
-                    "settings-differ",
-                    "the pods run with different settings, and the target gets one template",
-                    "replace the pods that predate a change of their settings, one at a time");
+            String evidence =
+                    "the pods run with different settings, and the target gets one template";
+            String remedy =
+                    "replace the pods that predate a change of their settings, one at a time";
+            add("", "settings-differ", evidence, remedy);
         }
         try {
             set.tryTemplate(templates.interim(first, file.hasMembers()).template());
@@ -291,10 +281,8 @@ final class KubernetesCheck {
             Workspace workspace, String address, String verb, String... options) {
         String settings =
                 "CATAMARAN_SETTINGS=" + workspace.saved().processFile(Kubernetes.pod(address));
-        return Stream.concat(
-                        Stream.of("env", settings, "catamaran", "schema", verb, "--home", HOME),
-                        Stream.of(options))
-                .toList();
+        List<String> start = List.of("env", settings, "catamaran", "schema", verb, "--home", HOME);
+        return Stream.concat(start.stream(), Stream.of(options)).toList();
     }
 
     private void add(String node, String check, String evidence, String remedy) {

@@ -24,13 +24,8 @@ record KubernetesCleanup(Kubectl kubectl, Kubernetes target, List<String> addres
         List<Leftover> all = new ArrayList<>();
         // first, so that no rollback can begin without the old data
         if (kubectl.hasClaim(name)) {
-            all.add(
-                    new Leftover(
-                            target.namespace(),
-                            Kind.WAY_BACK,
-                            false,
-                            0,
-                            "persistentvolumeclaim/" + name));
+            String claim = "persistentvolumeclaim/" + name;
+            all.add(new Leftover(target.namespace(), Kind.WAY_BACK, false, 0, claim));
         }
         for (String address : addresses) {
             String pod = Kubernetes.pod(address);

@@ -14,7 +14,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
 /** Reads a running StatefulSet or Deployment through kubectl, and writes its upgrade file. */
@@ -51,13 +50,10 @@ public record KubernetesInit(
             return "";
         }
         JsonNode set = kubectl.get(kind, name);
-        if (kubectl.find(Kind.DISRUPTION_BUDGET, new ObjectNames(name).upgrade()).isPresent()) {
-            findings.add(
-                    new Finding(
-                            "",
-                            "begun",
-                            "the driver has changed this " + kind.title + " already",
-                            "go on with the upgrade file that it began with"));
+        if (kubectl.has(Kind.DISRUPTION_BUDGET, new ObjectNames(name).upgrade())) {
+            String evidence = "the driver has changed this " + kind.title + " already";
+            String remedy = "go on with the upgrade file that it began with";
+            findings.add(new Finding("", "begun", evidence, remedy));
             return "";
         }
         Workload workload = new Workload(set, nacosContainer(set));
@@ -102,7 +98,8 @@ public record KubernetesInit(
         if (!findings.isEmpty()) {
             return "";
         }
-        String contextPath = workload.variable("SERVER_SERVLET_CONTEXTPATH");
+        StringBuilder list = new StringBuilder();
+        nodes.forEach(node -> list.append("  - {address: " + Json.of(node) + "}\n"));
         String text =
                 Resources.text("kubernetes/upgrade.yaml")
                         .formatted(
@@ -113,16 +110,11 @@ public record KubernetesInit(
                                 Json.of(workload.container()),
                                 Json.of(image),
                                 Json.of(nacos2Image),
-                                nodes.stream()
-                                        .map(node -> "  - {address: " + Json.of(node) + "}\n")
-                                        .collect(Collectors.joining()));
-        PodTemplates templates = new PodTemplates(workload, target, nodes);
-        return text
-                + way.settings(
-                        templates.companionAddress(),
-                        contextPath.isEmpty() ? "/nacos" : contextPath,
-                        via,
-                        false);
+                                list);
+        String companion = new PodTemplates(workload, target, nodes).companionAddress();
+        String contextPath = workload.variable("SERVER_SERVLET_CONTEXTPATH");
+        String path = contextPath.isEmpty() ? "/nacos" : contextPath;
+        return text + way.settings(companion, path, via, false);
     }
 
     /** The container with variables of the Nacos image; else the first. */
@@ -134,8 +126,7 @@ public record KubernetesInit(
 
     private static boolean isNacos(JsonNode container) {
         return Json.text(container, "/image").contains("nacos-server")
-                || Json.list(container, "/env").stream()
-                        .map(entry -> Json.text(entry, "/name"))
+                || Json.names(container, "/env").stream()
                         .anyMatch(name -> name.matches("NACOS_SERVERS|PREFER_HOST_MODE"));
     }
 
@@ -151,17 +142,15 @@ public record KubernetesInit(
                         .toList();
         List<String> pods =
                 nodes.stream().map(node -> node.replaceFirst("\\..*", "")).sorted().toList();
-        if (!pods.equals(
-                new ObjectNames(workload.name())
-                        .pods(workload.replicas()).stream().sorted().toList())) {
-            findings.add(
-                    new Finding(
-                            "",
-                            "member-list",
-                            "cluster.conf has %s, not the DNS name of each of the %d pods"
-                                    .formatted(nodes, workload.replicas()),
-                            "a new pod gets a new address, so list the pods by name, with"
-                                    + " PREFER_HOST_MODE=hostname"));
+        List<String> expected = new ObjectNames(workload.name()).pods(workload.replicas());
+        if (!pods.equals(expected.stream().sorted().toList())) {
+            String evidence =
+                    "cluster.conf has %s, not the DNS name of each of the %d pods"
+                            .formatted(nodes, workload.replicas());
+            String remedy =
+                    "a new pod gets a new address, so list the pods by name, with"
+                            + " PREFER_HOST_MODE=hostname";
+            findings.add(new Finding("", "member-list", evidence, remedy));
         }
         return nodes;
     }

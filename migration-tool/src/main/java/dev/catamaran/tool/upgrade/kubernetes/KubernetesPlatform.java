@@ -97,11 +97,11 @@ public final class KubernetesPlatform implements ServerControl {
             return Optional.empty();
         }
         try {
-            Optional<Pod> pod =
-                    api().findPod(Kubernetes.pod(address)).filter(one -> !one.ip().isEmpty());
-            return Optional.of(
-                    InetAddress.getByName(
-                            pod.orElseThrow(() -> new IOException("the pod has no address")).ip()));
+            String ip = api().findPod(Kubernetes.pod(address)).map(Pod::ip).orElse("");
+            if (ip.isEmpty()) {
+                throw new IOException("the pod has no address");
+            }
+            return Optional.of(InetAddress.getByName(ip));
         } catch (IOException e) {
             throw new UnknownHostException(e.getMessage());
         } catch (InterruptedException e) {
@@ -123,7 +123,7 @@ public final class KubernetesPlatform implements ServerControl {
     }
 
     private Waiter waiter() throws IOException {
-        return new Waiter(api(), file.times().start(), context.ticker());
+        return Waiter.of(api(), context);
     }
 
     private PodRestart restart() throws IOException {
@@ -158,9 +158,8 @@ public final class KubernetesPlatform implements ServerControl {
             WithSecret nacos2 = templates.nacos2(first);
             WithSecret mixed = templates.transitional(settings, templates.companionAddress());
             PodControl pods = new PodControl(set, data, mixed, nacos2, log);
-            parts =
-                    new Parts(
-                            set, pods, data, new HelperPods(api, waiter, templates), first, nacos2);
+            HelperPods helpers = new HelperPods(api, waiter, templates);
+            parts = new Parts(set, pods, data, helpers, first, nacos2);
         }
         return parts;
     }
@@ -218,9 +217,9 @@ public final class KubernetesPlatform implements ServerControl {
         // the check has made sure that all pods have the same settings
         if (!proved) {
             Member node = Member.parse(request.address()).orElseThrow();
-            parts().helpers()
-                    .prove(parts().settings(), node, context.trial())
-                    .forEach(line -> log.accept("  " + line));
+            List<String> compared =
+                    parts().helpers().prove(parts().settings(), node, context.trial());
+            compared.forEach(line -> log.accept("  " + line));
             proved = true;
         }
     }
@@ -322,10 +321,9 @@ public final class KubernetesPlatform implements ServerControl {
             }
         }
 
-        release(
-                with,
-                running.isPresent() ? Optional.of(swaps.template(running.get())) : Optional.empty(),
-                image);
+        Optional<WithSecret> template =
+                running.isPresent() ? Optional.of(swaps.template(running.get())) : Optional.empty();
+        release(with, template, image);
     }
 
     /** The template is the one that all pods run; empty for the operator's. */
@@ -369,16 +367,16 @@ public final class KubernetesPlatform implements ServerControl {
             throws IOException, InterruptedException {
         ContainerSettings settings = parts().settings();
         String container = server == ServerRole.MEMBER ? PodTemplates.MEMBER : target.container();
-        return server == ServerRole.COMPANION
-                ? parts().helpers().logIfCompanionEnded(settings)
-                : parts().pods()
-                        .logIfEnded(
-                                pod(request), container, settings.nacos2(), request.mayStartHalf());
+        if (server == ServerRole.COMPANION) {
+            return parts().helpers().logIfCompanionEnded(settings);
+        }
+        PodControl pods = parts().pods();
+        return pods.logIfEnded(pod(request), container, settings.nacos2(), request.mayStartHalf());
     }
 
     @Override
     public List<String> probeProblems(String address) throws IOException, InterruptedException {
-        Pod pod = new Pod(api().get(Kind.POD, Kubernetes.pod(address)));
+        Pod pod = api().pod(Kubernetes.pod(address));
         return pod.isReady() ? List.of() : List.of(pod.problem());
     }
 
@@ -439,22 +437,19 @@ public final class KubernetesPlatform implements ServerControl {
         }
         if (upgraded) {
             boolean helm = FinalFiles.isOfHelm(with.workload().json());
+            String use = helm ? FinalFiles.VALUES : FinalFiles.MANIFEST;
+            String old = helm ? "values" : "manifest";
+            Optional<String> probes = FinalFiles.probeWarning(with.workload(), live.json());
             return "Use %s/%s/%s from now on: the old %s would start the old release again. To keep your own manifest, make the changes of manifest.patch in it."
-                            .formatted(
-                                    target.dir(),
-                                    Workspace.FINAL,
-                                    helm ? FinalFiles.VALUES : FinalFiles.MANIFEST,
-                                    helm ? "values" : "manifest")
-                    + FinalFiles.probeWarning(with.workload(), live.json())
-                            .map(" "::concat)
-                            .orElse("")
+                            .formatted(target.dir(), Workspace.FINAL, use, old)
+                    + probes.map(" "::concat).orElse("")
                     + onDelete;
         }
         if (api().has(Kind.DISRUPTION_BUDGET, with.set().templates().names().upgrade())) {
             return "The driver controls the servers' pods, and a disruption budget blocks"
                     + " drains. Apply nothing to it until the upgrade or a rollback has ended.";
         }
-        if (with.pods().all().stream().anyMatch(pod -> WorkloadEdits.hasAddedClaim(pod.json()))) {
+        if (with.pods().all().stream().anyMatch(Pod::hasAddedClaim)) {
             return "The server's data is on the claim %s now. Keep its mount in your manifest."
                     .formatted(with.set().templates().names().data());
         }
@@ -499,8 +494,7 @@ public final class KubernetesPlatform implements ServerControl {
 
     @Override
     public String targetSchema() throws IOException, InterruptedException {
-        return probe(
-                List.of(target.nacos2Image()),
-                probe -> api().shell(probe.name(), "nacos-0").nacosSchema());
+        List<String> images = List.of(target.nacos2Image());
+        return probe(images, probe -> api().shell(probe.name(), "nacos-0").nacosSchema());
     }
 }

@@ -41,15 +41,10 @@ final class NextPodsCheck {
     private Map<String, String> imageVariables = Map.of();
 
     /** The machines are the nodes on which the servers run. */
-    NextPodsCheck(
-            ApiClient api,
-            Waiter waiter,
-            PlatformContext context,
-            Workload workload,
-            Set<String> machines)
+    NextPodsCheck(ApiClient api, PlatformContext context, Workload workload, Set<String> machines)
             throws IOException, InterruptedException {
         this.api = api;
-        this.waiter = waiter;
+        this.waiter = Waiter.of(api, context);
         this.context = context;
         this.workload = workload;
         this.machines = machines;
@@ -97,9 +92,8 @@ final class NextPodsCheck {
         }
         if (ImageName.floats(Json.text(workload.nacos(), "/image"))) {
             workload = WorkloadEdits.withPinnedImage(workload, running);
-            notes.add(
-                    "The way back uses the running image, as %s."
-                            .formatted(Json.text(workload.nacos(), "/image")));
+            String pinned = Json.text(workload.nacos(), "/image");
+            notes.add("The way back uses the running image, as %s.".formatted(pinned));
         }
         if (workload.isSingleServer() && !workload.keepsData()) {
             workload = WorkloadEdits.withClaim(workload, templates().names().data());
@@ -142,7 +136,8 @@ final class NextPodsCheck {
         try {
             return pull(old);
         } catch (IOException e) {
-            if (String.valueOf(e.getMessage()).contains("ImagePull")
+            String why = String.valueOf(e.getMessage());
+            if (why.contains("ImagePull")
                     && Workload.containers(workload.template()).stream()
                             .anyMatch(WorkloadEdits::pullsAlways)) {
                 workload = WorkloadEdits.withLocalImages(workload, machines);
@@ -151,15 +146,13 @@ final class NextPodsCheck {
                                 + " and prefer their present nodes.");
                 return images(old);
             }
-            boolean quota = String.valueOf(e.getMessage()).contains("quota");
-            add(
-                    quota ? "quota" : "image",
-                    "the images cannot be tried: " + e.getMessage(),
-                    quota
-                            ? "raise that quota"
-                            : ReleaseImages.remedy(context.file().way())
-                                    + " that the servers' pods can pull, and let each node pull or"
-                                    + " have the images of your template");
+            String evidence = "the images cannot be tried: " + why;
+            String remedy =
+                    ReleaseImages.remedy(context.file().way())
+                            + " that the servers' pods can pull, and let each node pull or"
+                            + " have the images of your template";
+            boolean quota = why.contains("quota");
+            add(quota ? "quota" : "image", evidence, quota ? "raise that quota" : remedy);
             return Optional.empty();
         }
     }
@@ -188,11 +181,10 @@ final class NextPodsCheck {
         api.shell(probe.name(), PodTemplates.MEMBER).text("java -version");
         String own = "own-" + target.container();
         if (runsOtherImage(old, probe, own)) {
-            add(
-                    "floating-image",
-                    "%s is another image on %s than the one that runs, which has no digest"
-                            .formatted(probe.image(own), machine),
-                    "give the running image that tag again");
+            String evidence =
+                    "%s is another image on %s than the one that runs, which has no digest";
+            String remedy = "give the running image that tag again";
+            add("floating-image", evidence.formatted(probe.image(own), machine), remedy);
         }
     }
 
@@ -236,10 +228,8 @@ final class NextPodsCheck {
                 resource -> {
                     double one = QuotaRoom.use(helper, resource);
                     double each = QuotaRoom.use(interim, resource);
-                    double growth =
-                            old.stream()
-                                    .mapToDouble(pod -> each - QuotaRoom.use(pod.json(), resource))
-                                    .sum();
+                    ToDoubleFunction<Pod> more = pod -> each - QuotaRoom.use(pod.json(), resource);
+                    double growth = old.stream().mapToDouble(more).sum();
                     // the trial has ended before the first replacement
                     return (addsCompanion ? one : 0) + Math.max(one, growth);
                 };
@@ -260,14 +250,10 @@ final class NextPodsCheck {
     private JsonNode admitted(PodTemplates.WithSecret template) throws InterruptedException {
         ObjectNode pod = Json.pod(templates().names().trial(), template.template());
         for (JsonNode claim : workload.json().at("/spec/volumeClaimTemplates")) {
-            Json.remove(
-                    pod.withObject("/spec"),
-                    "volumes",
-                    volume -> Json.text(volume, "/name").equals(Json.name(claim)));
-            pod.withArray("/spec/volumes")
-                    .addObject()
-                    .put("name", Json.name(claim))
-                    .putObject("emptyDir");
+            String name = Json.name(claim);
+            ObjectNode spec = pod.withObject("/spec");
+            Json.remove(spec, "volumes", volume -> Json.text(volume, "/name").equals(name));
+            Json.addNamed(spec, "volumes", name).putObject("emptyDir");
         }
         try {
             return api.tryPod(pod);
@@ -284,19 +270,15 @@ final class NextPodsCheck {
     /** Makes the claim that a single server will get, and has a pod mount it. */
     void claim(List<Pod> old) throws IOException, InterruptedException {
         if (!WorkloadEdits.hasAddedClaim(workload.template())
-                || old.stream().allMatch(pod -> WorkloadEdits.hasAddedClaim(pod.json()))) {
+                || old.stream().allMatch(Pod::hasAddedClaim)) {
             return;
         }
         String name = templates().names().data();
         Optional<JsonNode> existing = api.find(Kind.CLAIM, name);
         if (existing.filter(claim -> !PodTemplates.isHelper(claim)).isPresent()) {
-            add(
-                    "no-claim",
-                    "the driver adds a claim " + name + ", and there is one",
-                    "if it is meant for this server, label it "
-                            + PodTemplates.HELPER_LABEL
-                            + "="
-                            + workload.name());
+            String label = PodTemplates.HELPER_LABEL + "=" + workload.name();
+            String evidence = "the driver adds a claim " + name + ", and there is one";
+            add("no-claim", evidence, "if it is meant for this server, label it " + label);
             return;
         }
         context.log().accept("  trying the claim " + name);

@@ -18,9 +18,8 @@ interface ObjectReader {
     Optional<JsonNode> find(Kind kind, String name) throws IOException, InterruptedException;
 
     default JsonNode get(Kind kind, String name) throws IOException, InterruptedException {
-        return find(kind, name)
-                .orElseThrow(
-                        () -> new IOException("there is no %s %s".formatted(kind.title, name)));
+        String missing = "there is no " + kind.title + " " + name;
+        return find(kind, name).orElseThrow(() -> new IOException(missing));
     }
 
     default boolean has(Kind kind, String name) throws IOException, InterruptedException {
@@ -30,6 +29,10 @@ interface ObjectReader {
     /** The workload as it is now. */
     default Workload workload(Kubernetes target) throws IOException, InterruptedException {
         return new Workload(get(Kind.of(target), target.workload()), target.container());
+    }
+
+    default Pod pod(String name) throws IOException, InterruptedException {
+        return new Pod(get(Kind.POD, name));
     }
 
     default Optional<Pod> findPod(String name) throws IOException, InterruptedException {
@@ -51,12 +54,10 @@ interface ObjectReader {
                         .collect(Collectors.joining(","));
         JsonNode pods = get(Kind.POD, "?labelSelector=" + URLEncoder.encode(labels, UTF_8));
         String owner = "/metadata/ownerReferences/0/name";
+        Comparator<JsonNode> staying = Comparator.comparing(pod -> !new Pod(pod).isDeleted());
         return Json.list(pods, "/items").stream()
                 .filter(pod -> Json.text(pod, owner).matches(name + "-\\w+"))
                 .filter(pod -> !Json.text(pod, "/status/phase").matches("Failed|Succeeded"))
-                .max(
-                        Comparator.comparing((JsonNode pod) -> !new Pod(pod).isDeleted())
-                                .thenComparing(
-                                        pod -> Json.text(pod, "/metadata/creationTimestamp")));
+                .max(staying.thenComparing(pod -> Json.text(pod, "/metadata/creationTimestamp")));
     }
 }

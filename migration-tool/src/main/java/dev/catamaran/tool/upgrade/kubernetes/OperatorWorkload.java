@@ -56,9 +56,7 @@ final class OperatorWorkload {
     static void protectRaftData(ApiClient api, Pod pod, Workload workload)
             throws IOException, InterruptedException {
         // a single server that is moving to a claim has been copied, and its container is ending
-        boolean isMoving =
-                WorkloadEdits.hasAddedClaim(workload.template())
-                        && !WorkloadEdits.hasAddedClaim(pod.json());
+        boolean isMoving = WorkloadEdits.hasAddedClaim(workload.template()) && !pod.hasAddedClaim();
         if (workload.keepsData()
                 && !isMoving
                 && pod.runs(workload.container())
@@ -86,9 +84,8 @@ final class OperatorWorkload {
         names.addAll(upgraded.secret().keySet());
         for (String name : names) {
             boolean isNew = upgraded.secret().containsKey(name);
-            if (isNew
-                    || (secrets.size() > 1
-                            && Json.named(nacos.path("env"), name).isMissingNode())) {
+            boolean isInEnv = !Json.named(nacos.path("env"), name).isMissingNode();
+            if (isNew || (secrets.size() > 1 && !isInEnv)) {
                 env.addObject()
                         .put("name", name)
                         .withObject("/valueFrom/secretKeyRef")
@@ -98,8 +95,7 @@ final class OperatorWorkload {
             }
         }
         List<String> generated = generatedVariables(nacos);
-        nacos.path("env")
-                .valueStream()
+        Json.list(nacos, "/env").stream()
                 .filter(entry -> !generated.contains(Json.text(entry, "/name")))
                 .forEach(env::add);
         return "# A merge patch for the Nacos resource. It repeats the values of its spec.env.\n"
@@ -108,10 +104,7 @@ final class OperatorWorkload {
 
     /** The operator appends its own variables to spec.env, and begins with one of two names. */
     private static List<String> generatedVariables(JsonNode container) {
-        List<String> names =
-                Json.list(container, "/env").stream()
-                        .map(entry -> Json.text(entry, "/name"))
-                        .toList();
+        List<String> names = Json.names(container, "/env");
         int first =
                 Math.max(names.lastIndexOf("PREFER_HOST_MODE"), names.lastIndexOf("FUNCTION_MODE"));
         return names.stream()

@@ -42,6 +42,10 @@ record Pod(JsonNode json) {
         return digest().equals(PodTemplates.digest(template));
     }
 
+    boolean hasAddedClaim() {
+        return WorkloadEdits.hasAddedClaim(json);
+    }
+
     boolean isOriginal() {
         return digest().isEmpty();
     }
@@ -90,12 +94,8 @@ record Pod(JsonNode json) {
 
     /** Whether a container waits for something that only a person can repair. */
     boolean isStuck() {
-        return waiting()
-                .anyMatch(
-                        one ->
-                                Json.text(one, "/reason")
-                                        .matches(
-                                                "ImagePullBackOff|ErrImageNeverPull|InvalidImageName|CrashLoopBackOff"));
+        String reasons = "ImagePullBackOff|ErrImageNeverPull|InvalidImageName|CrashLoopBackOff";
+        return waiting().anyMatch(one -> Json.text(one, "/reason").matches(reasons));
     }
 
     private Stream<JsonNode> waiting() {

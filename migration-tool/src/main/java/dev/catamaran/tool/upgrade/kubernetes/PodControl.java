@@ -87,7 +87,7 @@ final class PodControl {
 
     /** After a return by hand, the ConfigMap still names the servers of the earlier attempt. */
     private void resetChoices() throws IOException, InterruptedException {
-        if (api.find(Kind.CONFIG_MAP, templates().names().servers()).isEmpty()) {
+        if (!api.has(Kind.CONFIG_MAP, templates().names().servers())) {
             return;
         }
         for (Pod pod : all()) {
@@ -120,10 +120,8 @@ final class PodControl {
         if (pod.isOriginal()) {
             stopOriginal(name);
         } else if (pod.isTransitional()) {
-            choose(
-                    name,
-                    ChosenServer.NONE,
-                    "while ls /run/catamaran/*.running >/dev/null 2>&1; do sleep 0.2; done");
+            String await = "while ls /run/catamaran/*.running >/dev/null 2>&1; do sleep 0.2; done";
+            choose(name, ChosenServer.NONE, await);
             data.saveStopped(name);
         }
         if (!mayStay(pod, renew) && othersRunNacos1(name)) {
@@ -226,21 +224,20 @@ final class PodControl {
     }
 
     private void awaitDns(Pod pod) throws IOException, InterruptedException {
-        String host =
-                (pod.name() + Kubernetes.domain(templates().addresses().get(0)))
-                        .replaceFirst(":\\d+$", "");
-        waiter.until(
-                "DNS to name the new pod",
-                () -> {
-                    try {
-                        InetAddress own = InetAddress.getByName(pod.ip());
-                        return HostNames.resolveAll(host).contains(own)
-                                ? ""
-                                : host + " is still another address";
-                    } catch (UnknownHostException e) {
-                        return host + " is unknown";
-                    }
-                });
+        String address = pod.name() + Kubernetes.domain(templates().addresses().get(0));
+        String host = address.replaceFirst(":\\d+$", "");
+        waiter.until("DNS to name the new pod", () -> dnsProblem(host, pod));
+    }
+
+    private static String dnsProblem(String host, Pod pod) {
+        try {
+            InetAddress own = InetAddress.getByName(pod.ip());
+            return HostNames.resolveAll(host).contains(own)
+                    ? ""
+                    : host + " is still another address";
+        } catch (UnknownHostException e) {
+            return host + " is unknown";
+        }
     }
 
     /** Starts Nacos 1.x or a member. */
@@ -281,9 +278,8 @@ final class PodControl {
 
     private boolean isConnecting(Pod pod) throws InterruptedException {
         try {
-            return !api.shell(pod.name(), nacos())
-                    .text(CONNECTING.formatted(templates().port()))
-                    .isBlank();
+            String script = CONNECTING.formatted(templates().port());
+            return !api.shell(pod.name(), nacos()).text(script).isBlank();
         } catch (IOException unknown) {
             return true;
         }
@@ -293,10 +289,8 @@ final class PodControl {
     private String choose(String pod, ChosenServer server, String then)
             throws IOException, InterruptedException {
         String start = UUID.randomUUID().toString().substring(0, 8);
-        api.shell(pod, PodTemplates.MEMBER)
-                .text(
-                        "cd /run/catamaran && echo %s %s >next && mv next choice && %s"
-                                .formatted(server.key(), start, then));
+        String script = "cd /run/catamaran && echo %s %s >next && mv next choice && %s";
+        api.shell(pod, PodTemplates.MEMBER).text(script.formatted(server.key(), start, then));
         return "(start " + start + ")";
     }
 
@@ -309,7 +303,7 @@ final class PodControl {
     Optional<String> logIfEnded(
             String name, String container, Map<String, String> secrets, boolean mayStartHalf)
             throws IOException, InterruptedException {
-        Pod pod = new Pod(api.get(Kind.POD, name));
+        Pod pod = api.pod(name);
         if (pod.isNacos2() && !pod.hasCrashed(container)) {
             return mayStartHalf
                     ? ContainerLog.ifHalfStarted(api.log(name, container, false), secrets)
@@ -323,8 +317,7 @@ final class PodControl {
 
     /** Whether a pod is transitional, and no server was chosen for it. */
     boolean isStopped(String name) throws IOException, InterruptedException {
-        return new Pod(api.get(Kind.POD, name)).isTransitional()
-                && isChosen(name, ChosenServer.NONE);
+        return api.pod(name).isTransitional() && isChosen(name, ChosenServer.NONE);
     }
 
     private boolean isChosen(String pod, ChosenServer server)

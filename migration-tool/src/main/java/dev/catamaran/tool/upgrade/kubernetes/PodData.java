@@ -90,10 +90,8 @@ record PodData(ApiClient api, Workspace workspace, Workload workload) {
         if (workload.keepsData() || hasData(pod)) {
             return;
         }
-        Path copy =
-                Files.exists(workspace.stoppedData(pod))
-                        ? workspace.stoppedData(pod)
-                        : workspace.runningData(pod);
+        Path stopped = workspace.stoppedData(pod);
+        Path copy = Files.exists(stopped) ? stopped : workspace.runningData(pod);
         unpack(pod, PodTemplates.MEMBER, UNPACK, copy);
     }
 
@@ -104,7 +102,7 @@ record PodData(ApiClient api, Workspace workspace, Workload workload) {
     boolean losesData(String pod) throws IOException, InterruptedException {
         return !workload.keepsData()
                 || (WorkloadEdits.hasAddedClaim(workload.template())
-                        && !WorkloadEdits.hasAddedClaim(api.get(Kind.POD, pod)));
+                        && !api.pod(pod).hasAddedClaim());
     }
 
     /**
@@ -174,9 +172,8 @@ record PodData(ApiClient api, Workspace workspace, Workload workload) {
     }
 
     private boolean hasData(String pod) throws IOException, InterruptedException {
-        return !api.shell(pod, PodTemplates.MEMBER)
-                .text("[ ! -f %s ] || echo yes".formatted(HAS_DATA))
-                .isBlank();
+        String script = "[ ! -f %s ] || echo yes".formatted(HAS_DATA);
+        return !api.shell(pod, PodTemplates.MEMBER).text(script).isBlank();
     }
 
     /** Saves a script's output whole, or not at all. */

@@ -14,7 +14,7 @@ record PodRestart(
         Consumer<String> log) {
 
     /** Nacos closes its ports and its raft at once, and then waits for idle threads. */
-    private static final int STOP_SECONDS = 3;
+    static final int STOP_SECONDS = 3;
 
     void stop(String name, boolean runsNacos3) throws IOException, InterruptedException {
         Pod old = waiter.forPod(name, pod -> !pod.isDeleted());
@@ -43,10 +43,10 @@ record PodRestart(
     private void signalPeerFinders(String restarting, String signal)
             throws IOException, InterruptedException {
         if (api.workload(target).hasPeerFinder()) {
+            String script = PodControl.signal("peer-finder", signal);
             for (String address : addresses) {
                 if (!Kubernetes.pod(address).equals(restarting)) {
-                    api.shell(Kubernetes.pod(address), target.container())
-                            .text(PodControl.signal("peer-finder", signal));
+                    api.shell(Kubernetes.pod(address), target.container()).text(script);
                 }
             }
         }

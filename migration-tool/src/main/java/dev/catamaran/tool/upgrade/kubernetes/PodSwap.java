@@ -24,8 +24,6 @@ record PodSwap(
         Consumer<String> log,
         ContainerSettings settings,
         ReleaseImages images) {
-    /** Nacos closes its ports and its raft at once, and then waits for idle threads. */
-    private static final int STOP_SECONDS = 3;
 
     private PodTemplates templates() {
         return set.templates();
@@ -114,7 +112,7 @@ record PodSwap(
                                         : "it has not been deleted";
                 set.waiter().until("the Deployment to end its pod", ended);
             }
-            set.api().delete(pod, templates().idle().made(pod) ? 1 : STOP_SECONDS);
+            set.api().delete(pod, templates().idle().made(pod) ? 1 : PodRestart.STOP_SECONDS);
         }
     }
 

@@ -113,9 +113,7 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
         }
         member.set("readinessProbe", portProbe());
         mount(template, member, SETTINGS, "catamaran-settings", secretVolume(names().servers()));
-        member.withArrayProperty("env")
-                .addObject()
-                .put("name", "UPGRADE_POD_NAME")
+        Json.addNamed(member, "env", "UPGRADE_POD_NAME")
                 .withObject("/valueFrom/fieldRef")
                 .put("fieldPath", "metadata.name");
         Map<String, String> variables = new TreeMap<>(settings.values().iterator().next().member());
@@ -167,9 +165,8 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
             // Nacos 3.x starts more slowly, and a delay that suited 2.x would have it killed
             int failures = 300 + liveness.path("initialDelaySeconds").asInt(0) / 2;
             ObjectNode startup = liveness.deepCopy().without("initialDelaySeconds");
-            nacos.set(
-                    "startupProbe",
-                    startup.put("periodSeconds", 2).put("failureThreshold", failures));
+            startup.put("periodSeconds", 2).put("failureThreshold", failures);
+            nacos.set("startupProbe", startup);
         }
         return stamped(next.template(), next.secretName(), next.secret());
     }
@@ -215,34 +212,22 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
      */
     WithSecret helper(String name, Map<String, String> variables, ContainerSettings settings) {
         ObjectNode template = helperPod(name);
-        ObjectNode nacos =
-                ((ObjectNode) workload.nacos().deepCopy())
-                        .retain(
-                                "name",
-                                "env",
-                                "envFrom",
-                                "imagePullPolicy",
-                                "volumeMounts",
-                                "securityContext")
-                        .put("image", target.nacos2Image());
+        ObjectNode nacos = (ObjectNode) workload.nacos().deepCopy();
+        nacos.retain(
+                "name", "env", "envFrom", "imagePullPolicy", "volumeMounts", "securityContext");
+        nacos.put("image", target.nacos2Image());
         Optional<JsonNode> conf = workload.mountAt(MountPoints.CONF);
         if (conf.isPresent() && !workload.volume(conf.get()).has("hostPath")) {
             JsonNode mount = conf.get();
             for (String file : MountPoints.CONF_FILES) {
-                nacos.withArrayProperty("volumeMounts")
-                        .addObject()
-                        .put("name", Json.text(mount, "/name"))
+                Json.addNamed(nacos, "volumeMounts", Json.text(mount, "/name"))
                         .put("mountPath", MountPoints.CONF + "/" + file)
                         .put("subPath", Path.of(Json.text(mount, "/subPath"), file).toString());
             }
         }
-        Json.remove(
-                nacos,
-                "volumeMounts",
-                mount ->
-                        workload.isClaim(mount)
-                                || workload.isPeerFinder(mount)
-                                || MountPoints.isWritten(mountPath(mount)));
+        Json.remove(nacos, "volumeMounts", workload::isClaim);
+        Json.remove(nacos, "volumeMounts", workload::isPeerFinder);
+        Json.remove(nacos, "volumeMounts", mount -> MountPoints.isWritten(mountPath(mount)));
         addVolumes(template, nacos);
         nacos.set("resources", helperResources("512Mi"));
         Map<String, String> secret = overlay(nacos, name, variables, settings);
@@ -282,12 +267,9 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
         ObjectNode container = helperContainer(name, image, List.of("sleep", "900"), "16Mi");
         if (container.path("resources").has("limits")) {
             // the servers' limits, once for each image, would take more of a quota than the upgrade
-            container
-                    .withObject("/resources")
-                    .putObject("limits")
-                    .put("cpu", "250m")
-                    .put("memory", "256Mi")
-                    .retain(workload.nacos().at("/resources/limits").propertyNames());
+            ObjectNode limits = container.withObject("/resources").putObject("limits");
+            limits.put("cpu", "250m").put("memory", "256Mi");
+            limits.retain(workload.nacos().at("/resources/limits").propertyNames());
         }
         template.withArray("/spec/containers").add(container);
         return container;
@@ -322,11 +304,9 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
     ObjectNode helperPod(String name) {
         ObjectNode template = Json.object();
         template.withObject("/metadata/labels").put("app", name).put(HELPER_LABEL, workload.name());
-        template.set(
-                "spec",
-                ((ObjectNode) workload.template().path("spec").deepCopy())
-                        .retain(SHARED_WITH_HELPERS)
-                        .put("automountServiceAccountToken", false));
+        ObjectNode spec = (ObjectNode) workload.template().path("spec").deepCopy();
+        spec.retain(SHARED_WITH_HELPERS).put("automountServiceAccountToken", false);
+        template.set("spec", spec);
         if (workload.template().at("/spec/affinity/nodeAffinity") instanceof ObjectNode nodes) {
             template.withObject("/spec/affinity").set("nodeAffinity", nodes.deepCopy());
         }
@@ -424,12 +404,11 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
                     workload.gives(name)
                             || !entry.isMissingNode()
                             || name.matches(".*_SERVICE_(HOST|PORT)");
+            Map<String, String> running = settings.process().environment();
             String now =
                     workload.gives(name)
                             ? workload.variable(name)
-                            : settings.process()
-                                    .environment()
-                                    .getOrDefault(name, entry.path("value").asString(null));
+                            : running.getOrDefault(name, entry.path("value").asString(null));
             String reference = "${" + name + "}";
             if (given && value.equals(now)) {
                 continue;
@@ -449,11 +428,8 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
             secret.put(SETTINGS_JSON, json);
         }
         Json.remove(container, "env", entry -> secret.containsKey(Json.text(entry, "/name")));
-        container
-                .withArrayProperty("envFrom")
-                .addObject()
-                .putObject("secretRef")
-                .put("name", secretName);
+        ObjectNode source = container.withArrayProperty("envFrom").addObject();
+        source.putObject("secretRef").put("name", secretName);
         return secret;
     }
 
@@ -476,7 +452,7 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
 
     static void setVariable(ObjectNode container, String name, String value) {
         Json.remove(container, "env", entry -> Json.text(entry, "/name").equals(name));
-        container.withArrayProperty("env").addObject().put("name", name).put("value", value);
+        Json.addNamed(container, "env", name).put("value", value);
     }
 
     static Map<String, ?> claimVolume(String claim) {
@@ -494,11 +470,7 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
             String volume,
             Map<String, ?> source) {
         template.withArray("/spec/volumes").add(((ObjectNode) Json.of(source)).put("name", volume));
-        container
-                .withArrayProperty("volumeMounts")
-                .addObject()
-                .put("name", volume)
-                .put("mountPath", path);
+        Json.addNamed(container, "volumeMounts", volume).put("mountPath", path);
     }
 
     /** The digest covers the Secret, because a running pod does not follow its changes. */

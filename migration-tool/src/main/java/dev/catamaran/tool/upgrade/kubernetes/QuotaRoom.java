@@ -36,14 +36,12 @@ final class QuotaRoom {
                 double more = need.applyAsDouble(resource);
                 double total = amount(quota.at("/status/used").path(resource)) + more;
                 if (more > 0 && total > amount(hard) + 1e-6) {
-                    findings.add(
-                            new Finding(
-                                    "",
-                                    "quota",
-                                    "the ResourceQuota %s allows %s of %s, so a pod of the upgrade could not be made"
-                                            .formatted(Json.name(quota), hard.asString(), resource),
-                                    "raise it to %s until the upgrade has ended"
-                                            .formatted(text(resource, total))));
+                    String evidence =
+                            "the ResourceQuota %s allows %s of %s, so a pod of the upgrade could not be made"
+                                    .formatted(Json.name(quota), hard.asString(), resource);
+                    String remedy =
+                            "raise it to " + text(resource, total) + " until the upgrade has ended";
+                    findings.add(new Finding("", "quota", evidence, remedy));
                 }
             }
         }
@@ -60,10 +58,8 @@ final class QuotaRoom {
                 container -> {
                     JsonNode request = container.at("/resources/requests").path(name);
                     // a missing request defaults to the limit
-                    return amount(
-                            resource.startsWith("limits.") || request.isMissingNode()
-                                    ? container.at("/resources/limits").path(name)
-                                    : request);
+                    boolean byLimit = resource.startsWith("limits.") || request.isMissingNode();
+                    return amount(byLimit ? container.at("/resources/limits").path(name) : request);
                 };
         return Math.max(
                 pod.at("/spec/containers").valueStream().mapToDouble(own).sum(),
@@ -77,15 +73,11 @@ final class QuotaRoom {
                         .orElseThrow();
         double number = Double.parseDouble(parts.group(1));
         String unit = Objects.requireNonNullElse(parts.group(2), "");
-        return switch (unit) {
-            case "" -> number;
-            case "m" -> number / 1000;
-            default ->
-                    number
-                            * Math.pow(
-                                    unit.endsWith("i") ? 1024 : 1000,
-                                    "KMGTP".indexOf(Character.toUpperCase(unit.charAt(0))) + 1);
-        };
+        if (unit.matches("m?")) {
+            return unit.isEmpty() ? number : number / 1000;
+        }
+        int power = "KMGTP".indexOf(Character.toUpperCase(unit.charAt(0))) + 1;
+        return number * Math.pow(unit.endsWith("i") ? 1024 : 1000, power);
     }
 
     private static String text(String resource, double amount) {

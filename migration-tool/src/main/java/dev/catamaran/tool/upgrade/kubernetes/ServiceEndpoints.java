@@ -92,10 +92,8 @@ final class ServiceEndpoints implements TrafficControl {
         if (object.at(path).isMissingNode() != present) {
             return;
         }
-        JsonNode change =
-                present
-                        ? Workload.add(path, "true")
-                        : Json.of(Map.of("op", "remove", "path", path));
+        JsonNode removal = Json.of(Map.of("op", "remove", "path", path));
+        JsonNode change = present ? Workload.add(path, "true") : removal;
         if (api.get().change(kind, Json.name(object), change).at(path).isMissingNode() == present) {
             throw new IOException(
                     "the %s %s did not take the change of %s"

@@ -1,15 +1,20 @@
 package dev.catamaran.tool.upgrade.kubernetes;
 
 import dev.catamaran.tool.upgrade.Ticker;
+import dev.catamaran.tool.upgrade.platform.PlatformContext;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Waits for Kubernetes to do what it was asked to. */
 record Waiter(ObjectReader objects, Duration limit, Ticker ticker) {
 
     private static final Duration POLL = Duration.ofMillis(300);
+
+    /** Waits for as long as the file allows a start. */
+    static Waiter of(ObjectReader objects, PlatformContext context) {
+        return new Waiter(objects, context.file().times().start(), context.ticker());
+    }
 
     /** One look. */
     interface Condition {
@@ -32,23 +37,23 @@ record Waiter(ObjectReader objects, Duration limit, Ticker ticker) {
     /** Waits for a pod of this name that is as wanted, and gives up at once if it is stuck. */
     Pod forPod(String name, Predicate<Pod> wanted) throws IOException, InterruptedException {
         Pod[] found = new Pod[1];
-        until(
-                "the pod " + name,
+        Condition isWanted =
                 () -> {
-                    Optional<Pod> pod = objects.findPod(name);
-                    if (pod.isEmpty()) {
+                    Pod pod = objects.findPod(name).orElse(null);
+                    if (pod == null) {
                         return "it does not exist; see kubectl describe statefulset";
                     }
-                    found[0] = pod.get();
-                    if (wanted.test(pod.get())) {
+                    found[0] = pod;
+                    if (wanted.test(pod)) {
                         return "";
                     }
-                    if (pod.get().isStuck() && !pod.get().isDeleted()) {
+                    if (pod.isStuck() && !pod.isDeleted()) {
                         throw new IOException(
-                                "the pod %s cannot start: %s".formatted(name, pod.get().problem()));
+                                "the pod %s cannot start: %s".formatted(name, pod.problem()));
                     }
-                    return pod.get().problem();
-                });
+                    return pod.problem();
+                };
+        until("the pod " + name, isWanted);
         return found[0];
     }
 

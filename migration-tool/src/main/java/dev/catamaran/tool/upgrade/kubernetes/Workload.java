@@ -103,12 +103,10 @@ record Workload(JsonNode json, String container) {
      * Whether this mount holds peer-finder, which some charts install into a mount of all plugins.
      */
     boolean isPeerFinder(JsonNode mount) {
-        return mountPath(mount).equals(PEER_FINDER)
-                || (mountPath(mount).equals(HOME + "/plugins")
-                        && template()
-                                .at("/spec/initContainers")
-                                .toString()
-                                .contains("peer-finder"));
+        boolean installed =
+                template().at("/spec/initContainers").toString().contains("peer-finder");
+        String path = mountPath(mount);
+        return path.equals(PEER_FINDER) || (installed && path.equals(HOME + "/plugins"));
     }
 
     boolean hasPeerFinder() {
@@ -139,13 +137,12 @@ record Workload(JsonNode json, String container) {
     boolean keepsData() {
         // earlier versions saved no variables, and their jobs carry all data that is on no claim
         return mountAt(DATA)
-                .filter(
-                        mount ->
-                                isClaim(mount)
-                                        || (json.has(VARIABLES)
-                                                && Stream.of("emptyDir", "ephemeral")
-                                                        .noneMatch(volume(mount)::has)))
+                .filter(one -> isClaim(one) || (json.has(VARIABLES) && outlivesPod(volume(one))))
                 .isPresent();
+    }
+
+    private static boolean outlivesPod(JsonNode volume) {
+        return !volume.has("emptyDir") && !volume.has("ephemeral");
     }
 
     /** Whether the pods have all these labels. */
@@ -185,11 +182,10 @@ record Workload(JsonNode json, String container) {
         for (int offset :
                 namesPods ? List.of(GRPC_OFFSET, GRPC_OFFSET + 1) : List.of(GRPC_OFFSET)) {
             if (!targets.contains(httpPort + offset)) {
-                var port =
-                        Json.object()
-                                .put("name", offset == GRPC_OFFSET ? "client-grpc" : "server-grpc")
-                                .put("port", http.path("port").asInt() + offset)
-                                .put("targetPort", httpPort + offset);
+                String name = offset == GRPC_OFFSET ? "client-grpc" : "server-grpc";
+                ObjectNode port = Json.object().put("name", name);
+                port.put("port", http.path("port").asInt() + offset)
+                        .put("targetPort", httpPort + offset);
                 if (http.has("nodePort")) {
                     port.put("nodePort", http.path("nodePort").asInt() + offset);
                 }
@@ -225,11 +221,10 @@ record Workload(JsonNode json, String container) {
 
     private int target(JsonNode port) {
         JsonNode target = port.has("targetPort") ? port.path("targetPort") : port.path("port");
-        return target.isString()
-                ? Json.named(nacos().path("ports"), target.asString())
-                        .path("containerPort")
-                        .asInt(0)
-                : target.asInt(0);
+        if (target.isString()) {
+            target = Json.named(nacos().path("ports"), target.asString()).path("containerPort");
+        }
+        return target.asInt(0);
     }
 
     /** An operation of a JSON Patch that sets a field or appends to a list. */

@@ -38,9 +38,8 @@ record WorkloadControl(ApiClient api, Waiter waiter, PodTemplates templates) {
         for (JsonNode service : workload().ownServices(api.list(Kind.SERVICE))) {
             patchService(service, false);
         }
-        api.apply(
-                Kind.DISRUPTION_BUDGET,
-                budget(names().upgrade(), workload().json().at("/spec/selector")));
+        JsonNode selector = workload().json().at("/spec/selector");
+        api.apply(Kind.DISRUPTION_BUDGET, budget(names().upgrade(), selector));
     }
 
     static JsonNode budget(String name, JsonNode selector) {
@@ -81,12 +80,12 @@ record WorkloadControl(ApiClient api, Waiter waiter, PodTemplates templates) {
         }
         long generation =
                 set(next.template(), interimStrategy(), false).at("/metadata/generation").asLong();
-        waiter.until(
-                "the StatefulSet's controller",
+        Waiter.Condition seen =
                 () ->
                         live().at("/status/observedGeneration").asLong(0) >= generation
                                 ? ""
-                                : "it has not seen the new template");
+                                : "it has not seen the new template";
+        waiter.until("the StatefulSet's controller", seen);
     }
 
     /** Asks the API server whether it would take a template. */
@@ -114,14 +113,12 @@ record WorkloadControl(ApiClient api, Waiter waiter, PodTemplates templates) {
     void release(Optional<JsonNode> nacos2, List<Pod> pods)
             throws IOException, InterruptedException {
         JsonNode template = nacos2.orElse(workload().template());
+        JsonNode declared = WorkloadEdits.declaredSpec(workload());
+        boolean isDeclared = declared.path("template").equals(template);
         // a rolling update would replace any other pod at once, without waiting for its records
         boolean current =
                 pods.stream().allMatch(pod -> pod.isOf(template))
-                        && (nacos2.isPresent()
-                                || pods.size() == 1
-                                || WorkloadEdits.declaredSpec(workload())
-                                        .path("template")
-                                        .equals(template));
+                        && (nacos2.isPresent() || pods.size() == 1 || isDeclared);
         // without the budget no pod was replaced, and the saved template may differ from the
         // operator's
         if (api.find(Kind.DISRUPTION_BUDGET, names().upgrade()).isPresent()) {
@@ -129,16 +126,12 @@ record WorkloadControl(ApiClient api, Waiter waiter, PodTemplates templates) {
             // an interrupted stop has left the operator's pod, and the new claim is still empty
             boolean unfilled =
                     WorkloadEdits.hasAddedClaim(template)
-                            && pods.stream()
-                                    .anyMatch(pod -> !WorkloadEdits.hasAddedClaim(pod.json()));
-            JsonNode declared = WorkloadEdits.declaredSpec(workload());
+                            && !pods.stream().allMatch(Pod::hasAddedClaim);
             JsonNode next = unfilled ? declared.path("template") : template;
             JsonNode strategy =
                     unfilled ? declared.path(workload().strategyKey()) : workload().strategy();
-            set(
-                    workload().kind() == Kind.DEPLOYMENT ? live : next,
-                    current ? strategy : interimStrategy(),
-                    false);
+            boolean isDeployment = workload().kind() == Kind.DEPLOYMENT;
+            set(isDeployment ? live : next, current ? strategy : interimStrategy(), false);
         }
         api.delete(Kind.DISRUPTION_BUDGET, names().upgrade());
         if (pods.stream().noneMatch(Pod::isTransitional)) {

@@ -70,13 +70,11 @@ final class WorkloadEdits {
         Workload.containers(copy.template()).stream()
                 .filter(WorkloadEdits::pullsAlways)
                 .forEach(one -> ((ObjectNode) one).put("imagePullPolicy", "IfNotPresent"));
+        String preferred =
+                "/spec/affinity/nodeAffinity/preferredDuringSchedulingIgnoredDuringExecution";
         for (String node : nodes) {
-            copy.template()
-                    .withArray(
-                            "/spec/affinity/nodeAffinity/preferredDuringSchedulingIgnoredDuringExecution")
-                    .addObject()
-                    .put("weight", 100)
-                    .set("preference", term(node));
+            ObjectNode entry = copy.template().withArray(preferred).addObject();
+            entry.put("weight", 100).set("preference", term(node));
         }
         return copy;
     }
@@ -101,11 +99,10 @@ final class WorkloadEdits {
     }
 
     static void requireNodes(JsonNode template, Set<String> nodes) {
+        JsonNode terms = Json.of(nodes.stream().map(WorkloadEdits::term).toList());
         template.withObject(
                         "/spec/affinity/nodeAffinity/requiredDuringSchedulingIgnoredDuringExecution")
-                .set(
-                        "nodeSelectorTerms",
-                        Json.of(nodes.stream().map(WorkloadEdits::term).toList()));
+                .set("nodeSelectorTerms", terms);
     }
 
     private static JsonNode term(String node) {

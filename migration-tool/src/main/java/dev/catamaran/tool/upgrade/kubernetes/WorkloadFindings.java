@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /** Decides from a StatefulSet and the objects around it what would stop the upgrade. */
-final class WorkloadFindings {
+record WorkloadFindings(Workload workload, List<Finding> findings) {
 
     /** The driver cannot see whether these are settled, so the operator says so by --accept. */
     static final Set<String> ACCEPTABLE = Set.of("gitops", "network-policy");
@@ -28,17 +28,10 @@ final class WorkloadFindings {
     /** The names that the driver adds must fit into 63 characters. */
     private static final int MAX_NAME = 40;
 
-    private final Workload workload;
-    private final List<Finding> findings = new ArrayList<>();
-
-    private WorkloadFindings(Workload workload) {
-        this.workload = workload;
-    }
-
     static List<Finding> of(
             Workload workload, Kubernetes target, ObjectReader objects, Set<String> accepted)
             throws IOException, InterruptedException {
-        WorkloadFindings all = new WorkloadFindings(workload);
+        WorkloadFindings all = new WorkloadFindings(workload, new ArrayList<>());
         all.controllers(objects.list(Kind.AUTOSCALER));
         all.networkPolicies(objects.list(Kind.NETWORK_POLICY));
         all.shape();
@@ -71,31 +64,25 @@ final class WorkloadFindings {
                                     workload.kind().resource,
                                     workload.name()));
         }
-        Stream.of(
-                        metadata.path("labels").propertyNames().stream(),
-                        metadata.path("annotations").propertyNames().stream(),
-                        Json.list(metadata, "/managedFields").stream()
-                                .map(one -> Json.text(one, "/manager")))
-                .flatMap(names -> names)
-                .filter(GITOPS.asMatchPredicate())
-                .findFirst()
-                .ifPresent(
-                        mark ->
-                                add(
-                                        "gitops",
-                                        "a GitOps controller manages the workload (%s), and a sync would restore the old release"
-                                                .formatted(mark),
-                                        "suspend its sync until the final manifest is in Git, and"
-                                                + " say so with --accept gitops"));
+        List<String> marks = new ArrayList<>(metadata.path("labels").propertyNames());
+        marks.addAll(metadata.path("annotations").propertyNames());
+        metadata.path("managedFields").forEach(one -> marks.add(Json.text(one, "/manager")));
+        marks.removeIf(GITOPS.asMatchPredicate().negate());
+        if (!marks.isEmpty()) {
+            add(
+                    "gitops",
+                    "a GitOps controller manages the workload (%s), and a sync would restore the old release"
+                            .formatted(marks.get(0)),
+                    "suspend its sync until the final manifest is in Git, and"
+                            + " say so with --accept gitops");
+        }
         for (JsonNode autoscaler : autoscalers) {
             JsonNode target = autoscaler.at("/spec/scaleTargetRef");
             if (Json.text(target, "/kind").equals(workload.kind().title)
                     && Json.text(target, "/name").equals(workload.name())) {
-                add(
-                        "autoscaler",
-                        "%s may add or remove servers during a step"
-                                .formatted(Json.name(autoscaler)),
-                        "kubectl delete hpa " + Json.name(autoscaler));
+                String name = Json.name(autoscaler);
+                String evidence = name + " may add or remove servers during a step";
+                add("autoscaler", evidence, "kubectl delete hpa " + name);
             }
         }
     }
@@ -134,18 +121,14 @@ final class WorkloadFindings {
         if (isDeployment
                 && (set.at("/spec/paused").asBoolean(false)
                         || set.at("/status/replicas").asInt(0) > workload.replicas())) {
-            add(
-                    "rollout",
-                    "a rollout of the Deployment is paused or has not ended",
-                    "finish it, or undo it");
+            String evidence = "a rollout of the Deployment is paused or has not ended";
+            add("rollout", evidence, "finish it, or undo it");
         }
         if (!workload.isSingleServer()
                 && workload.variable("EMBEDDED_STORAGE").equals("embedded")
                 && !workload.variable("SPRING_DATASOURCE_PLATFORM").equalsIgnoreCase("mysql")) {
-            add(
-                    "embedded-storage",
-                    "the cluster keeps its configuration in embedded Derby",
-                    UpgradePolicy.EMBEDDED_STORAGE.remedy());
+            String evidence = "the cluster keeps its configuration in embedded Derby";
+            add("embedded-storage", evidence, UpgradePolicy.EMBEDDED_STORAGE.remedy());
         }
         // the current revision lags until the last pod is ready, which a chart may delay by minutes
         if (!Json.text(workload.strategy(), "/type").equals("OnDelete")
@@ -168,9 +151,7 @@ final class WorkloadFindings {
             unsupported(pod.path(key).asBoolean(false), "sets " + key);
         }
         unsupported(
-                Stream.of(pod, nacos)
-                        .map(one -> one.path("securityContext"))
-                        .anyMatch(WorkloadFindings::restricts),
+                restricts(pod) || restricts(nacos),
                 "does not run Nacos as root in a writable container, as the images need");
         for (JsonNode mount : nacos.path("volumeMounts")) {
             String path = Workload.mountPath(mount);
@@ -180,7 +161,8 @@ final class WorkloadFindings {
         }
     }
 
-    private static boolean restricts(JsonNode securityContext) {
+    private static boolean restricts(JsonNode podOrContainer) {
+        JsonNode securityContext = podOrContainer.path("securityContext");
         return securityContext.path("runAsUser").asInt(0) != 0
                 || securityContext.path("readOnlyRootFilesystem").asBoolean(false);
     }

@@ -9,6 +9,7 @@ import dev.catamaran.tool.upgrade.container.Container;
 import dev.catamaran.tool.upgrade.container.ContainerLog;
 import dev.catamaran.tool.upgrade.container.DockerEngine;
 import dev.catamaran.tool.upgrade.container.EngineCheck;
+import dev.catamaran.tool.upgrade.container.EnginePlatform;
 import dev.catamaran.tool.upgrade.container.FakeContainer;
 import dev.catamaran.tool.upgrade.file.Compose;
 import dev.catamaran.tool.upgrade.file.InvalidFileException;
@@ -80,7 +81,7 @@ class ComposeTest {
     private static List<String> checks(String project, String container) throws IOException {
         return ComposeFindings.ofNode(
                         ComposeModel.parse(project),
-                        Workspace.member("127.0.0.1:8848"),
+                        EnginePlatform.member("127.0.0.1:8848"),
                         container(container, 1),
                         Optional.of("sha256:1"))
                 .stream()
