@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -61,9 +62,8 @@ public record AccessLog(List<LoggedCall> calls, List<String> gaps) {
         try {
             lines = source.reduce(node).lines().toList();
         } catch (IOException e) {
-            return new AccessLog(
-                    List.of(),
-                    List.of("the access log of " + node + " cannot be read: " + e.getMessage()));
+            String gap = "the access log of " + node + " cannot be read: " + e.getMessage();
+            return new AccessLog(List.of(), List.of(gap));
         }
         List<LoggedCall> calls =
                 lines.stream()
@@ -81,12 +81,9 @@ public record AccessLog(List<LoggedCall> calls, List<String> gaps) {
         if (end.startsWith("end\t0\t")) {
             return Optional.of("the access log of " + node + " is empty or has an unknown pattern");
         }
-        return end.endsWith("\t0")
-                ? Optional.of(
-                        "the access log of "
-                                + node
-                                + " has no user agents, so only the SDKs' routes count")
-                : Optional.empty();
+        String gap =
+                "the access log of " + node + " has no user agents, so only the SDKs' routes count";
+        return end.endsWith("\t0") ? Optional.of(gap) : Optional.empty();
     }
 
     /** Skips any other line, such as a login banner. */
@@ -112,18 +109,14 @@ public record AccessLog(List<LoggedCall> calls, List<String> gaps) {
                     fields[6].isEmpty()
                             ? Optional.empty()
                             : Optional.of(TIME.parse(fields[6], Instant::from));
-            return Stream.of(fields[7].strip().split(" ", -1))
-                    .map(
-                            address ->
-                                    new LoggedCall(
-                                            fields[1],
-                                            fields[2],
-                                            parameters,
-                                            status,
-                                            address,
-                                            fields[5],
-                                            time,
-                                            count));
+            String method = fields[1];
+            String path = fields[2];
+            String agent = fields[5];
+            List<LoggedCall> calls = new ArrayList<>();
+            for (String ip : fields[7].strip().split(" ", -1)) {
+                calls.add(new LoggedCall(method, path, parameters, status, ip, agent, time, count));
+            }
+            return calls.stream();
         } catch (IllegalArgumentException | DateTimeParseException broken) {
             return Stream.empty();
         }

@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** The logged reads that a trial server must answer as the running server does. */
@@ -24,9 +25,7 @@ public record ReadSample(List<Read> reads) {
         Map<ReadRequest, List<LoggedCall>> callers =
                 calls.stream()
                         .filter(call -> call.method().equals("GET"))
-                        .collect(
-                                groupingBy(
-                                        call -> new ReadRequest(call.path(), call.parameters())));
+                        .collect(groupingBy(one -> new ReadRequest(one.path(), one.parameters())));
         Map<List<Object>, Integer> taken = new HashMap<>();
         Map<Integer, List<Read>> rounds = new TreeMap<>();
         List<ReadRequest> requests =
@@ -37,12 +36,8 @@ public record ReadSample(List<Read> reads) {
         for (ReadRequest request : requests) {
             List<LoggedCall> same = callers.getOrDefault(request, List.of());
             LoggedCall call = same.get(0);
-            List<Object> form =
-                    List.of(
-                            call.path(),
-                            call.namespace(),
-                            call.parameters().keySet(),
-                            call.status());
+            Set<String> names = call.parameters().keySet();
+            List<Object> form = List.of(call.path(), call.namespace(), names, call.status());
             rounds.computeIfAbsent(taken.merge(form, 1, Integer::sum), any -> new ArrayList<>())
                     .add(new Read(request, "called by " + LoggedCall.describeCallers(same)));
         }

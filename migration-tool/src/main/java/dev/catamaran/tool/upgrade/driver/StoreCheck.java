@@ -40,14 +40,12 @@ public final class StoreCheck {
 
     private Optional<Content> read() throws StepFailedException, InterruptedException {
         List<Content> read = new ArrayList<>();
-        unreadable =
-                observer.poll(
-                        "the content of " + server,
-                        Duration.ZERO,
-                        () -> {
-                            read.add(observer.cluster().content().read(server, config -> false));
-                            return List.of();
-                        });
+        Observer.Check reading =
+                () -> {
+                    read.add(observer.cluster().content().read(server, config -> false));
+                    return List.of();
+                };
+        unreadable = observer.poll("the content of " + server, Duration.ZERO, reading);
         return read.stream().findFirst();
     }
 
@@ -69,14 +67,11 @@ public final class StoreCheck {
             throws StepFailedException, InterruptedException {
         Optional<Content> after = before.isEmpty() || stores.isEmpty() ? Optional.empty() : read();
         if (!unreadable.isEmpty()) {
-            Finding finding =
-                    new Finding(
-                            server,
-                            "content-unreadable",
-                            unreadable.get(0),
-                            "give the driver an admin's login. To upgrade without comparing configs"
-                                    + " and users, add --accept "
-                                    + Content.CHANGED);
+            String remedy =
+                    "give the driver an admin's login. To upgrade without comparing configs"
+                            + " and users, add --accept "
+                            + Content.CHANGED;
+            Finding finding = new Finding(server, "content-unreadable", unreadable.get(0), remedy);
             return unlessAccepted(Content.CHANGED, List.of(finding));
         }
         if (after.isEmpty()) {
@@ -84,21 +79,19 @@ public final class StoreCheck {
         }
         Content later = after.get();
         List<Finding> findings = new ArrayList<>();
-        stores.forEach(
-                (node, digests) -> {
-                    Set<ContentKey> lacking = before.orElseThrow().lackingIn(digests, later);
-                    if (!lacking.isEmpty()) {
-                        findings.add(
-                                new Finding(
-                                        node,
-                                        Content.STORE_DIFFERS,
-                                        "the database that its settings name does not hold what the"
-                                                + " running server serves: "
-                                                + Baseline.some(lacking),
-                                        "make the settings name the store that the server really"
-                                                + " uses, which may be its embedded Derby"));
-                    }
-                });
+        for (Map.Entry<String, Set<String>> store : stores.entrySet()) {
+            Set<ContentKey> lacking = before.orElseThrow().lackingIn(store.getValue(), later);
+            if (!lacking.isEmpty()) {
+                String evidence =
+                        "the database that its settings name does not hold what the"
+                                + " running server serves: "
+                                + Baseline.some(lacking);
+                String remedy =
+                        "make the settings name the store that the server really"
+                                + " uses, which may be its embedded Derby";
+                findings.add(new Finding(store.getKey(), Content.STORE_DIFFERS, evidence, remedy));
+            }
+        }
         if (!findings.isEmpty()) {
             return unlessAccepted(Content.STORE_DIFFERS, findings);
         }

@@ -53,32 +53,23 @@ record SwapCheck(Observer observer, Duration limit, Set<String> accepted) {
         String target = known.target();
         List<Client> cutOff = SwapPlanner.cutOff(known.clients(), target);
         if (!cutOff.isEmpty() && !accepted.contains(CUT_OFF)) {
-            findings.add(
-                    new Finding(
-                            "",
-                            CUT_OFF,
-                            "Nacos %s does not serve %s"
-                                    .formatted(target, String.join("; ", Client.describe(cutOff))),
-                            "move them to an SDK of 2.x, or give the target its adapter for the old"
-                                    + " API and add --accept "
-                                    + CUT_OFF));
+            String clients = String.join("; ", Client.describe(cutOff));
+            String evidence = "Nacos %s does not serve %s".formatted(target, clients);
+            String remedy =
+                    "move them to an SDK of 2.x, or give the target its adapter for the old"
+                            + " API and add --accept "
+                            + CUT_OFF;
+            findings.add(new Finding("", CUT_OFF, evidence, remedy));
         }
         List<CheckResult> read = new ArrayList<>(List.of(CheckResult.NOTHING));
-        List<String> failures =
-                observer.poll(
-                        "the servers' data",
-                        limit,
-                        () -> {
-                            read.set(0, data(cluster, inventory.get(), target));
-                            return List.of();
-                        });
-        for (String failure : failures) {
-            findings.add(
-                    new Finding(
-                            "",
-                            "cluster-unreadable",
-                            failure,
-                            "give the driver an admin's login, and run the check" + " again"));
+        Observer.Check reading =
+                () -> {
+                    read.set(0, data(cluster, inventory.get(), target));
+                    return List.of();
+                };
+        for (String failure : observer.poll("the servers' data", limit, reading)) {
+            String remedy = "give the driver an admin's login, and run the check again";
+            findings.add(new Finding("", "cluster-unreadable", failure, remedy));
         }
         return CheckResult.of(findings).and(read.get(0));
     }
@@ -134,40 +125,31 @@ record SwapCheck(Observer observer, Duration limit, Set<String> accepted) {
             return false;
         }
         if (on1x.size() == observer.file().nodes().size()) {
-            findings.add(
-                    new Finding(
-                            "",
-                            "serves-from-1x",
-                            "the cluster still serves from its 1.x store, which Nacos 2.2 no longer"
-                                    + " reads",
-                            ("Nacos moves to its 2.x store by itself once both count the same"
-                                 + " services and instances, and can leave settings behind, so run"
-                                 + " catamaran export first. Repair the services that catamaran"
-                                 + " doctor --members %s names, and run the check again. Do not"
-                                 + " turn the double write off: that drops the 1.x store")
-                                    .formatted(on1x.get(0))));
+            String evidence =
+                    "the cluster still serves from its 1.x store, which Nacos 2.2 no longer"
+                            + " reads";
+            String remedy =
+                    ("Nacos moves to its 2.x store by itself once both count the same"
+                                    + " services and instances, and can leave settings behind, so run"
+                                    + " catamaran export first. Repair the services that catamaran"
+                                    + " doctor --members %s names, and run the check again. Do not"
+                                    + " turn the double write off: that drops the 1.x store")
+                            .formatted(on1x.get(0));
+            findings.add(new Finding("", "serves-from-1x", evidence, remedy));
         } else if (!on1x.isEmpty()) {
-            findings.add(
-                    new Finding(
-                            "",
-                            "stores-split",
-                            "only %s serve from the 1.x store, so the servers answer differently"
-                                    .formatted(on1x),
-                            "repair that as catamaran explain advises"));
+            String evidence =
+                    "only %s serve from the 1.x store, so the servers answer differently"
+                            .formatted(on1x);
+            String remedy = "repair that as catamaran explain advises";
+            findings.add(new Finding("", "stores-split", evidence, remedy));
         } else if (!accepted.contains(DoubleWrite.STORES_DIFFER)) {
-            for (String problem :
-                    observer.poll(
-                            "equal stores",
-                            limit,
-                            doubleWrite.nothingOnlyIn1x(stores.keySet().iterator().next()))) {
-                findings.add(
-                        new Finding(
-                                "",
-                                DoubleWrite.STORES_DIFFER,
-                                problem,
-                                "write again those that you need; to leave the others, add --accept"
-                                        + " "
-                                        + DoubleWrite.STORES_DIFFER));
+            Observer.Check equal = doubleWrite.nothingOnlyIn1x(stores.keySet().iterator().next());
+            String remedy =
+                    "write again those that you need; to leave the others, add --accept"
+                            + " "
+                            + DoubleWrite.STORES_DIFFER;
+            for (String problem : observer.poll("equal stores", limit, equal)) {
+                findings.add(new Finding("", DoubleWrite.STORES_DIFFER, problem, remedy));
             }
         }
         return !on1x.isEmpty();
@@ -187,31 +169,23 @@ record SwapCheck(Observer observer, Duration limit, Set<String> accepted) {
                                 + " has one kind");
             }
         }
-        return unfit.isEmpty()
-                ? Optional.empty()
-                : Optional.of(
-                        new Finding(
-                                "",
-                                "records-unfit",
-                                "Nacos 2.x cannot hold %d records: %s"
-                                        .formatted(unfit.size(), Baseline.some(unfit)),
-                                "change or remove them at the running server"));
+        String evidence =
+                "Nacos 2.x cannot hold %d records: %s"
+                        .formatted(unfit.size(), Baseline.some(unfit));
+        String remedy = "change or remove them at the running server";
+        return new Finding("", "records-unfit", evidence, remedy).when(!unfit.isEmpty());
     }
 
     private Optional<Finding> namespaces() throws IOException {
         List<String> conflicts =
                 observer.cluster().swaps().namespaceConflicts(observer.file().addresses().get(0));
-        return conflicts.isEmpty()
-                ? Optional.empty()
-                : Optional.of(
-                        new Finding(
-                                "",
-                                "namespace-conflict",
-                                "Nacos 3.x merges the default namespace with the one named public,"
-                                    + " and does not start while these configs differ between them:"
-                                    + " "
-                                        + Baseline.some(conflicts),
-                                "delete one of each pair, or give both the same content"));
+        String evidence =
+                "Nacos 3.x merges the default namespace with the one named public,"
+                        + " and does not start while these configs differ between them:"
+                        + " "
+                        + Baseline.some(conflicts);
+        String remedy = "delete one of each pair, or give both the same content";
+        return new Finding("", "namespace-conflict", evidence, remedy).when(!conflicts.isEmpty());
     }
 
     private static boolean hasHttpCheck(ServiceEntry entry) {

@@ -4,6 +4,7 @@ import dev.catamaran.tool.companion.SecurityNotes;
 import dev.catamaran.tool.release.ReleaseDifferences;
 import dev.catamaran.tool.upgrade.Observer;
 import dev.catamaran.tool.upgrade.Platform;
+import dev.catamaran.tool.upgrade.PlatformInspector;
 import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.callers.AccessLog;
 import dev.catamaran.tool.upgrade.file.Way;
@@ -18,6 +19,7 @@ import dev.catamaran.tool.upgrade.plan.Planner;
 import dev.catamaran.tool.upgrade.plan.SecondJob;
 import dev.catamaran.tool.upgrade.plan.Step;
 import dev.catamaran.tool.upgrade.restart.CatchUp;
+import dev.catamaran.tool.upgrade.settings.SettingsControl;
 import dev.catamaran.tool.upgrade.settings.TemporarySettings;
 import java.io.IOException;
 import java.time.Duration;
@@ -44,22 +46,15 @@ public record UpgradeCheck(Observer observer, Platform platform) {
         Duration limit = Collections.min(List.of(LIMIT, observer.file().times().gate()));
         List<Finding> findings = new ArrayList<>();
         List<ClusterState> states = new ArrayList<>();
-        List<String> problems =
-                observer.poll(
-                        "a healthy cluster",
-                        limit,
-                        () -> {
-                            states.add(0, observer.state());
-                            return states.get(0).unready(Step.of(Step.Kind.PREFLIGHT).allowed());
-                        });
-        for (String problem : problems) {
-            findings.add(
-                    new Finding(
-                            "",
-                            "cluster-unhealthy",
-                            problem,
-                            "correct the file or the login, or repair what catamaran doctor"
-                                    + " reports"));
+        Observer.Check health =
+                () -> {
+                    states.add(0, observer.state());
+                    return states.get(0).unready(Step.of(Step.Kind.PREFLIGHT).allowed());
+                };
+        for (String problem : observer.poll("a healthy cluster", limit, health)) {
+            String remedy =
+                    "correct the file or the login, or repair what catamaran doctor reports";
+            findings.add(new Finding("", "cluster-unhealthy", problem, remedy));
         }
         ClusterState cluster = states.get(0);
         boolean healthy = findings.isEmpty();
@@ -69,23 +64,21 @@ public record UpgradeCheck(Observer observer, Platform platform) {
                 Optional.ofNullable(reading.get(observer.file().addresses().get(0)));
         if (!differences.isEmpty()) {
             boolean readable = inventory.isPresent();
-            findings.add(
-                    new Finding(
-                            "",
-                            readable ? "records-differ" : "cluster-unreadable",
-                            differences.get(0),
-                            !readable
-                                    ? "give the driver an admin's login"
-                                    : "compare the nodes with catamaran verify, and register what"
-                                          + " is missing again; where a node lacks a whole service,"
-                                          + " save that service again"));
+            String check = readable ? "records-differ" : "cluster-unreadable";
+            String remedy =
+                    !readable
+                            ? "give the driver an admin's login"
+                            : "compare the nodes with catamaran verify, and register what"
+                                    + " is missing again; where a node lacks a whole service,"
+                                    + " save that service again";
+            findings.add(new Finding("", check, differences.get(0), remedy));
         }
         boolean staged = observer.file().way() == Way.STAGED;
-        for (String obstacle :
-                staged ? Planner.obstacles(cluster, observer.file()) : List.<String>of()) {
-            findings.add(
-                    new Finding(
-                            "", "no-way", obstacle, "remove this obstacle, or see catamaran plan"));
+        if (staged) {
+            String remedy = "remove this obstacle, or see catamaran plan";
+            for (String obstacle : Planner.obstacles(cluster, observer.file())) {
+                findings.add(new Finding("", "no-way", obstacle, remedy));
+            }
         }
         int instances =
                 inventory
@@ -97,69 +90,62 @@ public record UpgradeCheck(Observer observer, Platform platform) {
         if (hasContent) {
             store.begin();
         }
-        CheckResult result = new CheckResult(findings, notes);
-        try {
-            result =
-                    result.and(platform.inspector().check(cluster, instances, store.dispensable()));
-        } catch (IOException e) {
-            String check = observer.file().hosts().isPresent() ? "node-unusable" : "kubernetes";
-            String remedy = "repair that, or run catamaran upgrade init again";
-            Finding unreadable = new Finding("", check, String.valueOf(e.getMessage()), remedy);
-            result = result.and(CheckResult.of(unreadable));
-        }
+        CheckResult result = new CheckResult(findings, notes).and(nodes(cluster, instances, store));
         if (hasContent) {
-            result =
-                    result.and(store.end(result.stores()))
-                            .and(CheckResult.ofNotes(defaultPasswordNote()));
+            result = result.and(store.end(result.stores())).withNotes(defaultPasswordNote());
         }
+        PlatformInspector inspector = platform.inspector();
         if (observer.file().way() != Way.SINGLE || observer.file().packetFilter()) {
-            result =
-                    result.and(
-                            CheckResult.ofNotes(
-                                    platform.inspector().traffic().describe().stream()
-                                            .map(CheckResult.CALLERS::concat)
-                                            .toList()));
+            result = result.withNotes(forCallers(inspector.traffic().describe()));
         }
         if (healthy && observer.file().way() != Way.SINGLE && !result.releases().isEmpty()) {
+            SettingsControl control = inspector.settingsControl();
             List<String> obstacles =
-                    TemporarySettings.describeObstacles(
-                            platform.inspector().settingsControl(), cluster, result.target());
-            result =
-                    result.and(
-                            CheckResult.ofNotes(
-                                    obstacles.stream().map(CheckResult.CALLERS::concat).toList()));
+                    TemporarySettings.describeObstacles(control, cluster, result.target());
+            result = result.withNotes(forCallers(obstacles));
         }
         if (healthy) {
             result = result.and(clients());
         }
-        AccessLog accessLog =
-                healthy
-                        ? AccessLog.read(
-                                observer.file().addresses(),
-                                platform.inspector()::accessLog,
-                                observer.ticker()::nowMs,
-                                observer.log())
-                        : AccessLog.NONE;
-        result = result.and(CheckResult.ofNotes(accessLog.notes()));
+        AccessLog accessLog = healthy ? accessLog() : AccessLog.NONE;
+        result = result.withNotes(accessLog.notes());
         List<String> targets =
                 new ArrayList<>(staged ? List.of(ReleaseDifferences.MEMBER) : List.of());
         targets.addAll(result.releases());
         result = result.and(secondJob(result, accepted, targets));
         if (healthy) {
-            result =
-                    result.and(
-                            new ImpactCheck(observer.cluster().usage(), cluster, accepted)
-                                    .run(
-                                            targets,
-                                            store.items(),
-                                            result.clients(),
-                                            accessLog.calls()));
+            ImpactCheck impact = new ImpactCheck(observer.cluster().usage(), cluster, accepted);
+            List<Client> clients = result.clients();
+            result = result.and(impact.run(targets, store.items(), clients, accessLog.calls()));
         }
-        return staged
-                ? result
-                : result.and(
-                        new SwapCheck(observer, limit, accepted)
-                                .run(cluster, inventory.filter(read -> healthy), result));
+        if (staged) {
+            return result;
+        }
+        SwapCheck swap = new SwapCheck(observer, limit, accepted);
+        return result.and(swap.run(cluster, inventory.filter(read -> healthy), result));
+    }
+
+    private CheckResult nodes(ClusterState cluster, int instances, StoreCheck store)
+            throws InterruptedException {
+        try {
+            return platform.inspector().check(cluster, instances, store.dispensable());
+        } catch (IOException e) {
+            String check = observer.file().hosts().isPresent() ? "node-unusable" : "kubernetes";
+            String remedy = "repair that, or run catamaran upgrade init again";
+            return CheckResult.of(Finding.of("", check, e, remedy));
+        }
+    }
+
+    private AccessLog accessLog() throws InterruptedException {
+        return AccessLog.read(
+                observer.file().addresses(),
+                platform.inspector()::accessLog,
+                observer.ticker()::nowMs,
+                observer.log());
+    }
+
+    private static List<String> forCallers(List<String> notes) {
+        return notes.stream().map(CheckResult.CALLERS::concat).toList();
     }
 
     /**
@@ -186,13 +172,13 @@ public record UpgradeCheck(Observer observer, Platform platform) {
 
     private List<String> defaultPasswordNote() {
         try {
-            return observer.cluster()
-                            .content()
-                            .takesDefaultPassword(observer.file().addresses().get(0))
-                    ? List.of(
-                            SecurityNotes.PREFIX
-                                    + "the user nacos has the default password. Change it in the"
-                                    + " console, and in the applications that use it.")
+            String server = observer.file().addresses().get(0);
+            String note =
+                    SecurityNotes.PREFIX
+                            + "the user nacos has the default password. Change it in the"
+                            + " console, and in the applications that use it.";
+            return observer.cluster().content().takesDefaultPassword(server)
+                    ? List.of(note)
                     : List.of();
         } catch (IOException e) {
             return List.of(
@@ -204,13 +190,9 @@ public record UpgradeCheck(Observer observer, Platform platform) {
     private CheckResult clients() {
         try {
             List<Client> clients = observer.cluster().clients(observer.file().addresses());
-            return new CheckResult(
-                    List.of(),
-                    Client.describe(clients).stream().map(line -> "Clients: " + line).toList(),
-                    clients,
-                    List.of(),
-                    false,
-                    Map.of());
+            List<String> notes =
+                    Client.describe(clients).stream().map("Clients: "::concat).toList();
+            return new CheckResult(List.of(), notes, clients, List.of(), false, Map.of());
         } catch (IOException e) {
             return CheckResult.ofNotes(List.of("The clients cannot be listed: " + e.getMessage()));
         }
@@ -242,12 +224,9 @@ public record UpgradeCheck(Observer observer, Platform platform) {
                             "The job to Nacos %s has a check of its own, once the first has ended. If that refuses, the cluster stays as the first job has left it."
                                     .formatted(target)));
         } catch (IOException e) {
+            String check = observer.file().hosts().isPresent() ? "nacos2-archive" : "image";
             return CheckResult.of(
-                    new Finding(
-                            "",
-                            observer.file().hosts().isPresent() ? "nacos2-archive" : "image",
-                            String.valueOf(e.getMessage()),
-                            "supply it, or correct then in the file"));
+                    Finding.of("", check, e, "supply it, or correct then in the file"));
         }
     }
 }

@@ -3,6 +3,7 @@ package dev.catamaran.tool.upgrade.file;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The part of an upgrade file that describes the platform {@code hosts}. Paths on the driver's
@@ -53,14 +54,11 @@ public record Hosts(
 
     /** The node with this address, or for the companion's address the first node on its host. */
     public Optional<Host> at(String address) {
+        Stream<Host> beside = machines.stream().filter(host -> host.ip().equals(ipOf(address)));
         return machines.stream()
                 .filter(host -> host.address().equals(address))
                 .findFirst()
-                .or(
-                        () ->
-                                machines.stream()
-                                        .filter(host -> host.ip().equals(ipOf(address)))
-                                        .findFirst());
+                .or(beside::findFirst);
     }
 
     private static String ipOf(String address) {

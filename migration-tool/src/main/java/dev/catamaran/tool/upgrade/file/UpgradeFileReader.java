@@ -92,10 +92,8 @@ public final class UpgradeFileReader {
         if (deployment.orElse(null) instanceof Hosts hosts
                 && companion.isPresent()
                 && hosts.at(companion.get().address()).isEmpty()) {
-            throw root.required("companion")
-                    .wrong(
-                            "the companion runs on a node. Give it the host of one, and another"
-                                    + " port.");
+            String why = "the companion runs on a node. Give it the host of one, and another port.";
+            throw root.required("companion").wrong(why);
         }
         Map<CommandName, List<List<String>>> commands = new EnumMap<>(CommandName.class);
         if (deployment.isEmpty() && way != Way.STAGED) {
@@ -186,10 +184,8 @@ public final class UpgradeFileReader {
     }
 
     private static Way way(Map<String, YamlValue> keys) throws InvalidFileException {
-        Way way =
-                Way.valueOf(
-                        choice(keys.get("way"), "staged", "rolling", "single")
-                                .toUpperCase(Locale.ROOT));
+        String name = choice(keys.get("way"), "staged", "rolling", "single");
+        Way way = Way.valueOf(name.toUpperCase(Locale.ROOT));
         for (Map.Entry<String, Way> owner : WAY_OF_KEY.entrySet()) {
             YamlValue value = keys.get(owner.getKey());
             if (value != null && owner.getValue() != way) {
@@ -216,14 +212,8 @@ public final class UpgradeFileReader {
     private static Optional<Deployment> deployment(
             YamlValue root, Map<String, YamlValue> keys, YamlValue listed, List<Node> nodes)
             throws InvalidFileException {
-        String platform =
-                choice(
-                        keys.get("platform"),
-                        "commands",
-                        "hosts",
-                        "compose",
-                        "kubernetes",
-                        "docker");
+        YamlValue named = keys.get("platform");
+        String platform = choice(named, "commands", "hosts", "compose", "kubernetes", "docker");
         for (Map.Entry<String, YamlValue> key : keys.entrySet()) {
             String owner =
                     switch (key.getKey()) {
@@ -232,10 +222,8 @@ public final class UpgradeFileReader {
                         default -> platform;
                     };
             if (!owner.equals(platform)) {
-                throw key.getValue()
-                        .wrong(
-                                "this key belongs to platform: %s. Remove it, or set that platform."
-                                        .formatted(owner));
+                String why = "this key belongs to platform: %s. Remove it, or set that platform.";
+                throw key.getValue().wrong(why.formatted(owner));
             }
         }
 
@@ -457,12 +445,10 @@ public final class UpgradeFileReader {
             for (Node target : targets) {
                 Map<String, String> known = target.placeholders(companion);
                 if (!known.containsKey(found.group(1))) {
+                    String names = String.join(", ", new TreeSet<>(known.keySet()));
                     throw argument.wrong(
                             "%s has no value for %s, which has %s. Add it there, or correct it."
-                                    .formatted(
-                                            found.group(),
-                                            target.address(),
-                                            String.join(", ", new TreeSet<>(known.keySet()))));
+                                    .formatted(found.group(), target.address(), names));
                 }
             }
         }

@@ -49,23 +49,17 @@ record YamlValue(String file, int line, String key, Node node) {
                             ? ""
                             : " (%s, from line %d)"
                                     .formatted(e.getContext(), e.getContextMark().getLine() + 1);
+            String place =
+                    "%s line %d, column %d".formatted(file, at.getLine() + 1, at.getColumn() + 1);
             throw new InvalidFileException(
-                    "%s line %d, column %d: %s%s. %s"
-                            .formatted(
-                                    file,
-                                    at.getLine() + 1,
-                                    at.getColumn() + 1,
-                                    e.getProblem(),
-                                    within,
-                                    advice(text, at.getLine())));
+                    "%s: %s%s. %s"
+                            .formatted(place, e.getProblem(), within, advice(text, at.getLine())));
         } catch (ReaderException e) {
             int at = Math.max(0, text.indexOf(e.getCodePoint()));
+            int line = text.substring(0, at).split("\n", -1).length;
             throw new InvalidFileException(
                     "%s line %d: the character U+%04X is not allowed in YAML. Remove it."
-                            .formatted(
-                                    file,
-                                    text.substring(0, at).split("\n", -1).length,
-                                    e.getCodePoint()));
+                            .formatted(file, line, e.getCodePoint()));
         } catch (YAMLException e) {
             throw new InvalidFileException(file + " cannot be read as YAML: " + e.getMessage());
         } catch (IllegalArgumentException e) {

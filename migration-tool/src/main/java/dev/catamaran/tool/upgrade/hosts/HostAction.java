@@ -33,19 +33,14 @@ record HostAction(List<String> command, byte[] script) {
         new TreeMap<>(variables)
                 .forEach((name, value) -> text.append(name + "=" + Bash.quoted(value) + "\n"));
         text.append("set -- " + Bash.line(action) + "\n");
-        byte[] script =
-                (text
-                                + SCRIPTS.computeIfAbsent(
-                                        variables.getOrDefault("layout", Hosts.IN_PLACE),
-                                        HostAction::scripts))
-                        .getBytes(UTF_8);
+        String layout = variables.getOrDefault("layout", Hosts.IN_PLACE);
+        text.append(SCRIPTS.computeIfAbsent(layout, HostAction::scripts));
+        byte[] script = text.toString().getBytes(UTF_8);
         // dd reads no byte beyond the script
-        return new HostAction(
-                ssh.command(
-                        destination,
-                        "bash -c 'eval \"$(dd bs=%d count=1 iflag=fullblock 2>/dev/null)\"' catamaran-%s"
-                                .formatted(script.length, action.get(0))),
-                script);
+        String remote =
+                "bash -c 'eval \"$(dd bs=%d count=1 iflag=fullblock 2>/dev/null)\"' catamaran-%s"
+                        .formatted(script.length, action.get(0));
+        return new HostAction(ssh.command(destination, remote), script);
     }
 
     /** The functions of all actions, and the call of the one that the arguments name. */

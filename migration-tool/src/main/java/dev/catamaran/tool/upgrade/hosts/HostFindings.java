@@ -73,16 +73,12 @@ final class HostFindings {
         }
         int neededMb = NACOS2_MB * (hasCompanion && !facts.is("runs-catamaran-companion") ? 2 : 1);
         if (facts.number("memory-mb") < neededMb && !facts.is("runs-nacos2")) {
+            String also = hasCompanion ? " and as the companion" : "";
             all.add(
                     "memory",
                     "%d MB of memory are available; the target on trial%s needs %d"
-                            .formatted(
-                                    facts.number("memory-mb"),
-                                    hasCompanion ? " and as the companion" : "",
-                                    neededMb),
-                    hasCompanion
-                            ? "add memory, or put the companion on another node"
-                            : "add memory");
+                            .formatted(facts.number("memory-mb"), also, neededMb),
+                    "add memory" + (hasCompanion ? ", or put the companion on another node" : ""));
         }
         if (host.heapMb() < memberHeapMb) {
             all.add(
@@ -193,15 +189,12 @@ final class HostFindings {
             folders.add(facts.is("nacos2-data") ? host.nacos2() + "/data" : "");
         }
         folders.removeIf(String::isEmpty);
-        return folders.isEmpty()
-                ? List.of()
-                : List.of(
-                        new Finding(
-                                host.address(),
-                                "earlier-attempt",
-                                "an earlier attempt has left %s, with the data and settings of that day"
-                                        .formatted(String.join(" ", folders)),
-                                "move that away on the node; the running server does not use it"));
+        String evidence =
+                "an earlier attempt has left %s, with the data and settings of that day"
+                        .formatted(String.join(" ", folders));
+        String remedy = "move that away on the node; the running server does not use it";
+        Finding finding = new Finding(host.address(), "earlier-attempt", evidence, remedy);
+        return folders.isEmpty() ? List.of() : List.of(finding);
     }
 
     /** Why a reboot would start other servers than those that run. */
@@ -217,13 +210,13 @@ final class HostFindings {
             if (!unit.equals(key)
                     && enabled != states.endsWith(" active")
                     && (!isOperators || (enabled && !inPlace))) {
-                problems.add(
-                        (enabled
-                                        ? "At %s, the unit %s does not run, and would start at"
-                                                + " boot. Run there: systemctl disable %2$s"
-                                        : "At %s, the unit %s runs, and would not start at boot."
-                                                + " Run there: systemctl enable %2$s")
-                                .formatted(host.address(), unit));
+                String problem =
+                        enabled
+                                ? "At %s, the unit %s does not run, and would start at"
+                                        + " boot. Run there: systemctl disable %2$s"
+                                : "At %s, the unit %s runs, and would not start at boot."
+                                        + " Run there: systemctl enable %2$s";
+                problems.add(problem.formatted(host.address(), unit));
             }
         }
         if (facts.is("script-refuses")) {
@@ -239,16 +232,15 @@ final class HostFindings {
      * ACL.
      */
     static Optional<String> ofSecretFile(String address, Facts facts) {
-        return Optional.of(facts.text("permissions").split(" ", 2)[0])
-                .filter(mode -> !mode.isEmpty())
-                .map(
-                        mode ->
-                                "At %s, a secret was added to application.properties (%s). "
-                                                .formatted(address, mode)
-                                        + (mode.matches(".{7}-..\\.?")
-                                                ? "Nobody but its owner and group can read it."
-                                                : "Other users may read it: run chmod o= on it, and"
-                                                        + " check its ACL."));
+        String mode = facts.text("permissions").split(" ", 2)[0];
+        String added =
+                "At %s, a secret was added to application.properties (%s). "
+                        .formatted(address, mode);
+        String readers =
+                mode.matches(".{7}-..\\.?")
+                        ? "Nobody but its owner and group can read it."
+                        : "Other users may read it: run chmod o= on it, and check its ACL.";
+        return mode.isEmpty() ? Optional.empty() : Optional.of(added + readers);
     }
 
     /** Whether the console of Nacos 3.x could not listen. */
@@ -266,28 +258,21 @@ final class HostFindings {
     static Optional<Finding> unmanaged(String address, Facts facts) {
 
         if (facts.is("container")) {
+            String remedy =
+                    "use catamaran upgrade init with --image and --to-image in place of"
+                            + " --to. For a pod, also give --statefulset or --deployment in"
+                            + " place of --member and --ssh";
             return Optional.of(
-                    new Finding(
-                            address,
-                            "container",
-                            "Nacos runs in a container",
-                            "use catamaran upgrade init with --image and --to-image in place of"
-                                    + " --to. For a pod, also give --statefulset or --deployment in"
-                                    + " place of --member and --ssh"));
+                    new Finding(address, "container", "Nacos runs in a container", remedy));
         }
-        if (facts.text("unit").equals(Hosts.NONE)
-                && !NO_SUPERVISOR.contains(facts.text("parent"))) {
-            return Optional.of(
-                    new Finding(
-                            address,
-                            "supervisor",
-                            "Nacos is a child of %s, which may start it again"
-                                    .formatted(facts.text("parent")),
-                            "take Nacos out of that supervisor, and start it by bin/startup.sh or a"
-                                    + " systemd unit, one server at a time. Or "
-                                    + Finding.OTHER_WAYS));
-        }
-        return Optional.empty();
+        String parent = facts.text("parent");
+        String evidence = "Nacos is a child of %s, which may start it again".formatted(parent);
+        String remedy =
+                "take Nacos out of that supervisor, and start it by bin/startup.sh or a"
+                        + " systemd unit, one server at a time. Or "
+                        + Finding.OTHER_WAYS;
+        return new Finding(address, "supervisor", evidence, remedy)
+                .when(facts.text("unit").equals(Hosts.NONE) && !NO_SUPERVISOR.contains(parent));
     }
 
     private List<Finding> access(boolean runsNacos1) {
@@ -321,10 +306,8 @@ final class HostFindings {
             requireAsInFile("user", host.user());
             requireAsInFile("unit", host.unit().replaceFirst("\\.service$", ""));
             if (!facts.is("home-writable")) {
-                add(
-                        "rights",
-                        "%s cannot write %s/data".formatted(host.user(), host.home()),
-                        "give that user the folder");
+                String evidence = "%s cannot write %s/data".formatted(host.user(), host.home());
+                add("rights", evidence, "give that user the folder");
             }
         }
         if (!facts.text("removed-program").isEmpty()) {
@@ -334,32 +317,22 @@ final class HostFindings {
                             .formatted(facts.text("removed-program")),
                     "link that path to the updated Java, or restart Nacos on it first");
         }
-        if (!facts.text("in-place-obstacle").isEmpty()) {
-            add(
-                    "layout",
-                    facts.text("in-place-obstacle"),
-                    "repair that, or write layout: separate");
+        String obstacle = facts.text("in-place-obstacle");
+        if (!obstacle.isEmpty()) {
+            add("layout", obstacle, "repair that, or write layout: separate");
         }
-        if (!facts.text("foreign-unit").isEmpty()) {
-            add(
-                    "unit-exists",
-                    "the unit %s exists, and the driver did not write it"
-                            .formatted(facts.text("foreign-unit")),
-                    "remove or rename it");
+        String unit = facts.text("foreign-unit");
+        if (!unit.isEmpty()) {
+            String evidence = "the unit %s exists, and the driver did not write it".formatted(unit);
+            add("unit-exists", evidence, "remove or rename it");
         }
         if (facts.text("stamp-nacos2").isEmpty()
                 && facts.number("nacos2-files") > 0
                 && !facts.is("nacos2-unfinished")) {
-            add(
-                    "folder-exists",
-                    host.nacos2() + " holds files that the driver did not put there",
-                    "name a new or empty folder as nacos2");
+            addForeignFolder(host.nacos2(), "nacos2");
         }
         if (facts.number("dir-files") > 0 && !facts.is("dir-own")) {
-            add(
-                    "folder-exists",
-                    host.dir() + " holds files that the driver did not put there",
-                    "name a new or empty folder as dir");
+            addForeignFolder(host.dir(), "dir");
         }
         if (facts.number("java") < LEAST_JAVA && !copiesJava(host)) {
             add(
@@ -384,6 +357,11 @@ final class HostFindings {
 
     static boolean copiesJava(Host host) {
         return host.java().startsWith(host.dir() + "/");
+    }
+
+    private void addForeignFolder(String folder, String key) {
+        String evidence = folder + " holds files that the driver did not put there";
+        add("folder-exists", evidence, "name a new or empty folder as " + key);
     }
 
     private void requireAsInFile(String key, String written) {

@@ -46,14 +46,11 @@ final class HostNetworks implements PacketFilter.Nodes {
         for (Hosts.Host host : hosts.machines()) {
             peers.add(HostNames.resolve(host.ip()).getHostAddress());
             if (!ownAddresses.containsKey(host.ssh())) {
-                String listed =
-                        Facts.parse(shell(host.address()).run("echo \"addresses=$(hostname -I)\""))
-                                .text("addresses");
+                String output = shell(host.address()).run("echo \"addresses=$(hostname -I)\"");
+                Stream<String> words =
+                        Stream.of(Facts.parse(output).text("addresses").split(" ", -1));
                 ownAddresses.put(
-                        host.ssh(),
-                        Stream.of(listed.split(" ", -1))
-                                .filter(word -> word.matches("[0-9a-f.:]+"))
-                                .toList());
+                        host.ssh(), words.filter(word -> word.matches("[0-9a-f.:]+")).toList());
             }
         }
         ownAddresses.values().forEach(peers::addAll);

@@ -11,11 +11,8 @@ record HostSettings(Function<String, RemoteHost> hosts) implements SettingsContr
     @Override
     public Result set(String address, TemporarySetting setting, boolean on)
             throws IOException, InterruptedException {
-        return setLive(
-                address,
-                setting,
-                Integer.toString(on ? setting.value : setting.defaultValue),
-                on ? setting.lease.toSeconds() : 0);
+        String value = Integer.toString(on ? setting.value : setting.defaultValue);
+        return setLive(address, setting, value, on ? setting.lease.toSeconds() : 0);
     }
 
     @Override
@@ -29,10 +26,8 @@ record HostSettings(Function<String, RemoteHost> hosts) implements SettingsContr
             throws IOException, InterruptedException {
         String lease = Long.toString(leaseSeconds);
         String usual = Integer.toString(setting.defaultValue);
-        String output =
-                hosts.apply(address)
-                        .ask("set-live", setting.key, value, lease, usual)
-                        .outOrFail("");
+        RemoteHost host = hosts.apply(address);
+        String output = host.ask("set-live", setting.key, value, lease, usual).outOrFail("");
         try {
             return Result.valueOf(Facts.parse(output).text("result"));
         } catch (IllegalArgumentException e) {

@@ -134,10 +134,8 @@ record HostsCheck(
         Optional<NodeSettings> settings = Optional.empty();
         try {
             Stream<String> homes = releases.stream().map("nacos-"::concat);
-            Output output =
-                    node.ask(
-                            Stream.concat(Stream.of("facts", "nacos2"), homes)
-                                    .toArray(String[]::new));
+            Stream<String> action = Stream.concat(Stream.of("facts", "nacos2"), homes);
+            Output output = node.ask(action.toArray(String[]::new));
             facts = Facts.parse(output.out());
             NodeState state = cluster.node(address);
             boolean runsOldRelease =
@@ -160,12 +158,10 @@ record HostsCheck(
                 settings = Optional.of(answer(report, NodeSettings.class));
                 findings.addAll(HostFindings.ofOtherStarters(node.host(), facts, accepted));
                 findings.addAll(HostFindings.ofSuccessor(node.host(), facts, accepted));
+                List<String> ahead = releases.stream().filter(state::runsBefore).toList();
+                boolean getsMember = node.file().hasMembers() && runsOldRelease;
                 findings.addAll(
-                        HostFindings.ofEarlierAttempt(
-                                node.host(),
-                                facts,
-                                releases.stream().filter(state::runsBefore).toList(),
-                                node.file().hasMembers() && runsOldRelease));
+                        HostFindings.ofEarlierAttempt(node.host(), facts, ahead, getsMember));
                 tryUnit(node).ifPresent(findings::add);
                 boolean derby = Boolean.TRUE.equals(settings.get().derby());
                 if (settings.get().findings().isEmpty()) {
@@ -191,12 +187,11 @@ record HostsCheck(
             return Optional.empty();
         }
         Output output = node.ask("try-unit");
-        return new Finding(
-                        node.host().address(),
-                        "unit-start",
-                        "systemd was asked to run Catamaran from a unit, and " + output.error(),
-                        "name a dir and a java that units may use, such as below /opt. With"
-                                + " SELinux, ausearch -m avc shows what was denied")
+        String evidence = "systemd was asked to run Catamaran from a unit, and " + output.error();
+        String remedy =
+                "name a dir and a java that units may use, such as below /opt. With"
+                        + " SELinux, ausearch -m avc shows what was denied";
+        return new Finding(node.host().address(), "unit-start", evidence, remedy)
                 .when(output.exitCode() != 0);
     }
 
@@ -206,11 +201,11 @@ record HostsCheck(
         // a Catamaran that is in use was not replaced, and may predate the option
         boolean inUse = facts.is("runs-catamaran") || facts.is("runs-catamaran-companion");
         String to = "--to=" + NacosReleases.schemaVersion(NacosReleases.version(target));
-        return SchemaAnswer.of(
-                node.host().address(),
+        Output answer =
                 inUse
                         ? node.ask("schema", "check", "--json", to)
-                        : node.ask("schema", "check", "--json", to, "--digests"));
+                        : node.ask("schema", "check", "--json", to, "--digests");
+        return SchemaAnswer.of(node.host().address(), answer);
     }
 
     static Finding unreachable(String address, String destination, Output output) {

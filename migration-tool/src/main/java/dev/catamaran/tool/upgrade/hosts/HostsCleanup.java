@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Lists and removes what an upgrade has left on hosts. */
@@ -20,18 +21,15 @@ record HostsCleanup(List<RemoteHost> nodes) implements Cleanup {
     }
 
     static List<Leftover> parse(String node, String output) {
-        return Pattern.compile("(?m)^leftover (\\w+) (\\w+) (\\d+) (.+)$")
-                .matcher(output)
-                .results()
-                .map(
-                        line ->
-                                new Leftover(
-                                        node,
-                                        Kind.valueOf(line.group(1)),
-                                        !line.group(2).equals("unused"),
-                                        Long.parseLong(line.group(3)),
-                                        line.group(4)))
-                .toList();
+        List<Leftover> leftovers = new ArrayList<>();
+        Matcher line = Pattern.compile("(?m)^leftover (\\w+) (\\w+) (\\d+) (.+)$").matcher(output);
+        while (line.find()) {
+            Kind kind = Kind.valueOf(line.group(1));
+            boolean inUse = !line.group(2).equals("unused");
+            long megabytes = Long.parseLong(line.group(3));
+            leftovers.add(new Leftover(node, kind, inUse, megabytes, line.group(4)));
+        }
+        return leftovers;
     }
 
     @Override

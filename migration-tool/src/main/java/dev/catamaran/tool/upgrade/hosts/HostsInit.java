@@ -57,30 +57,23 @@ public record HostsInit(
             if (output.exitCode() != 0) {
                 findings.add(HostsCheck.unreachable(address, destination, output));
             } else if (facts.text("home").isEmpty()) {
-                findings.add(
-                        new Finding(
-                                address,
-                                "no-process",
-                                destination
-                                        + " sees no Nacos process with -Dnacos.home on that port",
-                                "start Nacos by its startup.sh, or log in as the user that runs"
-                                        + " it"));
+                String evidence =
+                        destination + " sees no Nacos process with -Dnacos.home on that port";
+                String remedy = "start Nacos by its startup.sh, or log in as the user that runs it";
+                findings.add(new Finding(address, "no-process", evidence, remedy));
             } else {
+                Map<String, String> variables =
+                        Map.of("home", facts.text("home"), "user", facts.text("user"));
+                List<String> action = List.of("access-log", AccessLogScript.of(contextPath));
                 accessLogs.put(
-                        address,
-                        HostAction.of(
-                                new Ssh(sshConfig),
-                                destination,
-                                Map.of("home", facts.text("home"), "user", facts.text("user")),
-                                List.of("access-log", AccessLogScript.of(contextPath))));
+                        address, HostAction.of(new Ssh(sshConfig), destination, variables, action));
                 HostFindings.unmanaged(address, facts).ifPresent(findings::add);
-                if (!facts.text("in-place-obstacle").isEmpty()) {
+                String obstacle = facts.text("in-place-obstacle");
+                if (!obstacle.isEmpty()) {
                     layout =
                             "# The target gets its own home and unit, and not the old ones, because at %s\n# %s.\nlayout: %s"
                                     .formatted(
-                                            address,
-                                            SavedText.visible(facts.text("in-place-obstacle")),
-                                            Hosts.SEPARATE);
+                                            address, SavedText.visible(obstacle), Hosts.SEPARATE);
                 }
                 String release = way == Way.STAGED ? "2" : target.orElse("");
                 nodes.append(node(address, destination, facts, release));
@@ -136,6 +129,7 @@ public record HostsInit(
                         .orElse(base + "-upgrade/java");
         String heap =
                 facts.text("heap").matches("(?i)[1-9]\\d{0,5}[mg]") ? facts.text("heap") : "2g";
+        String stem = release.equals("2") ? base : base.replaceFirst("-[\\d.]+$", "");
         return """
           - address: %s
             ssh: %s
@@ -155,10 +149,7 @@ public record HostsInit(
                         quoted(facts.text("unit")),
                         quoted(java),
                         quoted(base + "-upgrade"),
-                        quoted(
-                                (release.equals("2") ? base : base.replaceFirst("-[\\d.]+$", ""))
-                                        + "-"
-                                        + release),
+                        quoted(stem + "-" + release),
                         heap);
     }
 }

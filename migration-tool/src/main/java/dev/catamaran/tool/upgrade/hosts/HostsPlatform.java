@@ -63,6 +63,10 @@ public final class HostsPlatform implements ServerControl {
         return new RemoteHost(context.programs(), ssh(), file, hosts.at(address).orElseThrow());
     }
 
+    private List<RemoteHost> nodes() {
+        return file.addresses().stream().map(this::at).toList();
+    }
+
     @Override
     public SettingsControl settingsControl() {
         return new HostSettings(this::at);
@@ -76,16 +80,12 @@ public final class HostsPlatform implements ServerControl {
     private void act(Request request, Input input, List<String> action)
             throws StepFailedException, InterruptedException {
         HostAction call = at(request.address()).call(action);
+        List<List<String>> lists = List.of(call.command());
+        Input all = call.followedBy(input);
         Ssh.retry(
                 context.ticker(),
                 context.log(),
-                () ->
-                        context.programs()
-                                .run(
-                                        request.command(),
-                                        request.address(),
-                                        List.of(call.command()),
-                                        call.followedBy(input)));
+                () -> context.programs().run(request.command(), request.address(), lists, all));
     }
 
     private void act(Request request, String... action)
@@ -132,11 +132,9 @@ public final class HostsPlatform implements ServerControl {
     @Override
     public String releaseIn(String artifact) throws IOException {
         Path archive = context.directory().resolve(artifact);
+        String problem = archive + " is missing, or is no whole archive of Nacos";
         return Nacos2Archive.release(archive, false, new ArrayList<>())
-                .orElseThrow(
-                        () ->
-                                new IOException(
-                                        archive + " is missing, or is no whole archive of Nacos"));
+                .orElseThrow(() -> new IOException(problem));
     }
 
     @Override
@@ -189,23 +187,16 @@ public final class HostsPlatform implements ServerControl {
                         .sample()
                         .map(sample -> JsonMapper.shared().writeValueAsString(sample) + "\n")
                         .orElse("");
-        act(
-                request,
-                out -> out.write((reads + login).getBytes(UTF_8)),
-                List.of(
-                        "prove",
-                        Integer.toString(request.leastJava()),
-                        option,
-                        reads.isEmpty() ? "" : "--replay"));
+        String java = Integer.toString(request.leastJava());
+        List<String> action = List.of("prove", java, option, reads.isEmpty() ? "" : "--replay");
+        act(request, out -> out.write((reads + login).getBytes(UTF_8)), action);
         Path output = CommandProcess.logFile(context.job(), request.command(), request.address());
         new String(Files.readAllBytes(output), UTF_8)
                 .lines()
                 .filter(line -> line.contains(Replay.SUMMARY))
                 .reduce((earlier, later) -> later)
-                .ifPresent(
-                        line ->
-                                context.log()
-                                        .accept("  " + request.address() + ": " + line.strip()));
+                .map(line -> "  " + request.address() + ": " + line.strip())
+                .ifPresent(context.log());
     }
 
     @Override
@@ -242,11 +233,9 @@ public final class HostsPlatform implements ServerControl {
             Request request, DataChange change, List<String> options, Optional<Path> input)
             throws StepFailedException, InterruptedException {
         Hosts.Host host = at(request.address()).host();
+        boolean returns = change == DataChange.RETURN_DERBY || change == DataChange.RETURN_RECORDS;
         boolean hasTwoHomes =
-                change == DataChange.BACK_FROM_NACOS2
-                        || ((change == DataChange.RETURN_DERBY
-                                        || change == DataChange.RETURN_RECORDS)
-                                && !hosts.inPlace());
+                change == DataChange.BACK_FROM_NACOS2 || (returns && !hosts.inPlace());
         List<String> verb =
                 change.verb(host.home(), hasTwoHomes ? List.of("--nacos", host.nacos2()) : options);
         if (hosts.inPlace()) {
@@ -254,26 +243,18 @@ public final class HostsPlatform implements ServerControl {
             return;
         }
         switch (change) {
-            case REBUILD_LOGS ->
-                    act(
-                            request,
-                            "catamaran",
-                            "upgrade",
-                            "home",
-                            "for-nacos2",
-                            host.home(),
-                            "--nacos",
-                            host.nacos2(),
-                            "--address",
-                            host.address());
-            case SET_ASIDE ->
-                    act(
-                            request,
-                            Input.of(input),
-                            List.of(
-                                    "copy-home",
-                                    name(request, ServerRole.OLD),
-                                    name(request, ServerRole.NEW)));
+            case REBUILD_LOGS -> {
+                List<String> command =
+                        List.of("catamaran", "upgrade", "home", "for-nacos2", host.home());
+                List<String> target =
+                        List.of("--nacos", host.nacos2(), "--address", host.address());
+                act(request, Input.NONE, join(command, target));
+            }
+            case SET_ASIDE -> {
+                String old = name(request, ServerRole.OLD);
+                String later = name(request, ServerRole.NEW);
+                act(request, Input.of(input), List.of("copy-home", old, later));
+            }
             case PUT_BACK -> {} // the old home was only read
             default -> act(request, Input.of(input), join(List.of("catamaran"), verb));
         }
@@ -291,14 +272,10 @@ public final class HostsPlatform implements ServerControl {
         act(request, input, join(runner, verb));
         if (change == DataChange.SET_ASIDE || change == DataChange.REBUILD_LOGS) {
             ServerRole later = change == DataChange.SET_ASIDE ? ServerRole.NEW : ServerRole.NACOS2;
-            act(
-                    request,
-                    "install-release",
-                    name(request, later),
-                    Integer.toString(request.leastJava()),
-                    at(request.address()).isStandalone()
-                            ? "-Dnacos.server.ip=" + SuccessorSettings.STANDALONE_IP
-                            : "");
+            String java = Integer.toString(request.leastJava());
+            String ip = "-Dnacos.server.ip=" + SuccessorSettings.STANDALONE_IP;
+            String option = at(request.address()).isStandalone() ? ip : "";
+            act(request, "install-release", name(request, later), java, option);
         }
     }
 
@@ -306,13 +283,8 @@ public final class HostsPlatform implements ServerControl {
     public CheckResult check(ClusterState cluster, int instances, Set<String> accepted)
             throws IOException, InterruptedException {
 
-        return new HostsCheck(
-                        file.addresses().stream().map(this::at).toList(),
-                        archive(),
-                        file.via().stream().map(context.directory()::resolve).toList(),
-                        context.hasLogin(),
-                        accepted,
-                        context.log())
+        List<Path> via = file.via().stream().map(context.directory()::resolve).toList();
+        return new HostsCheck(nodes(), archive(), via, context.hasLogin(), accepted, context.log())
                 .run(cluster, instances);
     }
 
@@ -401,9 +373,9 @@ public final class HostsPlatform implements ServerControl {
                         ? "Each new server has a unit of its own, which systemctl list-units 'nacos*' 'catamaran*' shows. The old Nacos has %s."
                                 .formatted(each(Hosts.Host::unit))
                         : "Without a unit, no new server starts at boot, and the old boot script"
-                              + " must not run on a node that has one. For the target, export that"
-                              + " JAVA_HOME and the variables of conf/catamaran.env, and run the"
-                              + " new bin/startup.sh with the same -m.");
+                                + " must not run on a node that has one. For the target, export that"
+                                + " JAVA_HOME and the variables of conf/catamaran.env, and run the"
+                                + " new bin/startup.sh with the same -m.");
         return left;
     }
 
@@ -445,7 +417,7 @@ public final class HostsPlatform implements ServerControl {
 
     @Override
     public Cleanup cleanup() {
-        return new HostsCleanup(file.addresses().stream().map(this::at).toList());
+        return new HostsCleanup(nodes());
     }
 
     @Override

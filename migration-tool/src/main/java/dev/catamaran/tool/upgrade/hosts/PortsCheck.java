@@ -59,17 +59,14 @@ final class PortsCheck {
 
     /** Firewall rules by source can let the nodes through, and not the driver. */
     private static Optional<Finding> companionUnreachable(RemoteHost node) {
-        return node.companion()
-                .flatMap(Member::parse)
-                .filter(companion -> !PortProbe.connects(companion, companion.port()))
-                .map(
-                        companion ->
-                                new Finding(
-                                        node.host().address(),
-                                        "port-blocked",
-                                        "this machine cannot connect to the companion's address "
-                                                + companion,
-                                        "open that port for the machine that runs the driver"));
+        Optional<Member> companion = node.companion().flatMap(Member::parse);
+        if (companion.isEmpty() || PortProbe.connects(companion.get(), companion.get().port())) {
+            return Optional.empty();
+        }
+        String evidence =
+                "this machine cannot connect to the companion's address " + companion.get();
+        String remedy = "open that port for the machine that runs the driver";
+        return Optional.of(new Finding(node.host().address(), "port-blocked", evidence, remedy));
     }
 
     private static List<String> action(RemoteHost self, Collection<RemoteHost> nodes) {
@@ -125,14 +122,12 @@ final class PortsCheck {
         List<Finding> findings = new ArrayList<>();
         if (!needed.isEmpty()) {
             String also = node.hasCompanion() ? " or the companion " + companion : "";
-            findings.add(
-                    new Finding(
-                            address,
-                            "port-in-use",
-                            "the next server%s needs %s, where a program listens"
-                                    .formatted(also, needed),
-                            "end that program; for a port of the companion, give the companion"
-                                    + " another address"));
+            String evidence =
+                    "the next server%s needs %s, where a program listens".formatted(also, needed);
+            String remedy =
+                    "end that program; for a port of the companion, give the companion"
+                            + " another address";
+            findings.add(new Finding(address, "port-in-use", evidence, remedy));
         }
         List<String> blocked = new ArrayList<>(answer.unreachable());
         if (!companion.equals(server)) {
@@ -140,12 +135,9 @@ final class PortsCheck {
             blocked.remove(companion.raft());
         }
         if (!blocked.isEmpty()) {
-            findings.add(
-                    new Finding(
-                            address,
-                            "port-blocked",
-                            "it cannot connect to " + String.join(", ", blocked),
-                            "open these ports between the nodes"));
+            String evidence = "it cannot connect to " + String.join(", ", blocked);
+            String remedy = "open these ports between the nodes";
+            findings.add(new Finding(address, "port-blocked", evidence, remedy));
         }
         return findings;
     }

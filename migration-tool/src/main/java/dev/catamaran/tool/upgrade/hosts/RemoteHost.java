@@ -66,10 +66,8 @@ record RemoteHost(ProgramRunner programs, Ssh ssh, UpgradeFile file, Host host) 
      * Returns the seed that the node then has. It travels on standard input, which no log shows.
      */
     String saveSecretSeed(String seed, boolean replace) throws IOException, InterruptedException {
-        Output output =
-                ask(
-                        List.of("secret-seed", replace ? "replace" : "keep"),
-                        out -> out.write((seed + "\n").getBytes(StandardCharsets.UTF_8)));
+        Input input = out -> out.write((seed + "\n").getBytes(StandardCharsets.UTF_8));
+        Output output = ask(List.of("secret-seed", replace ? "replace" : "keep"), input);
         String saved = Facts.parse(output.out()).text("seed");
         if (output.exitCode() != 0 || saved.isEmpty()) {
             throw new IOException(

@@ -38,9 +38,8 @@ public final class CallerImpact {
         for (String key : accepted) {
             if (key.startsWith(CALLS_UNTIL) && cutoff(key).isEmpty()) {
                 String remedy = "write it as calls-until=2026-01-31T08:00:00Z";
-                findings.add(
-                        new Finding(
-                                "", "calls-until", "--accept " + key + " names no time", remedy));
+                String evidence = "--accept " + key + " names no time";
+                findings.add(new Finding("", "calls-until", evidence, remedy));
             }
         }
         List<LoggedCall> open =
@@ -97,21 +96,15 @@ public final class CallerImpact {
 
     /** A finding whose remedy ends with how to go on with these calls in the log. */
     static Finding finding(String check, String evidence, String remedy, List<LoggedCall> calls) {
+        String ended = ". Once these calls have ended, add --accept ";
         String once =
                 calls.stream()
                         .flatMap(call -> call.lastSeen().stream())
                         .max(Comparator.naturalOrder())
-                        .map(
-                                last ->
-                                        ". Once these calls have ended, add --accept "
-                                                + CALLS_UNTIL
-                                                + last)
+                        .map(last -> ended + CALLS_UNTIL + last)
                         .orElse("");
-        return new Finding(
-                "",
-                check,
-                evidence,
-                remedy + once + ". To upgrade regardless, add --accept " + check);
+        String regardless = ". To upgrade regardless, add --accept " + check;
+        return new Finding("", check, evidence, remedy + once + regardless);
     }
 
     private static boolean isBeforeCutoff(LoggedCall call, Set<String> accepted) {

@@ -48,11 +48,7 @@ public record ImpactCheck(UsageClient servers, ClusterState cluster, Set<String>
                                     .formatted(MAX_CLIENTS));
         }
         List<String> running = nacos.stream().map(NodeState::version).distinct().toList();
-        return CallerImpact.assess(
-                        running,
-                        targets,
-                        new Usage(content, calls, listeners, authEnabled),
-                        accepted)
-                .and(CheckResult.ofNotes(gaps));
+        Usage usage = new Usage(content, calls, listeners, authEnabled);
+        return CallerImpact.assess(running, targets, usage, accepted).withNotes(gaps);
     }
 }

@@ -73,10 +73,8 @@ record NamespaceImpact(String from, String to, Usage usage) {
                         .map(other -> new NamespaceImpact(from, other.text(), usage))
                         .filter(other -> calls.stream().noneMatch(other::differs))
                         .findFirst()
-                        .map(
-                                other ->
-                                        "take Nacos %s instead, which answers as today, or "
-                                                .formatted(other.to))
+                        .map(NamespaceImpact::to)
+                        .map("take Nacos %s instead, which answers as today, or "::formatted)
                         .orElse("");
         String routes = Baseline.some(calls.stream().map(CallerImpact::route).toList());
         String evidence =

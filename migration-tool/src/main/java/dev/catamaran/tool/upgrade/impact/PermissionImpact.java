@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -37,8 +38,8 @@ record PermissionImpact(String from, String to, Usage usage) {
     /** Nacos checks a listen request against the namespace, since it names no single config. */
     private static final String LISTENERS =
             ". Applications that listen to configs get no updates with a permission for single"
-                + " configs: move them and their configs to a namespace of their own, or let them"
-                + " read the whole default namespace";
+                    + " configs: move them and their configs to a namespace of their own, or let them"
+                    + " read the whole default namespace";
 
     /** A stored permission. Its resource is {@code namespace:group:type/name}, with wildcards. */
     private record Permission(String role, String resource, String action) {
@@ -54,10 +55,8 @@ record PermissionImpact(String from, String to, Usage usage) {
             return action.contains(actionOf(call))
                     && !scope.contains(call.isNaming() ? ":config/" : ":naming/")
                     && Stream.of("", ConfigKey.PUBLIC)
-                            .anyMatch(
-                                    prefix ->
-                                            (prefix + ":" + scope).matches(pattern)
-                                                    && call.isAllowedBy(prefix, release));
+                            .filter(prefix -> (prefix + ":" + scope).matches(pattern))
+                            .anyMatch(prefix -> call.isAllowedBy(prefix, release));
         }
 
         @Override
@@ -131,13 +130,9 @@ record PermissionImpact(String from, String to, Usage usage) {
 
     private Optional<Finding> lost(
             Permission permission, List<Permission> held, List<Call> useful, List<String> users) {
-        List<Call> lost =
-                allowed(permission, useful, from)
-                        .filter(
-                                call ->
-                                        !anyAllows(
-                                                held, Stream.of(call), permission.scope(call), to))
-                        .toList();
+        Predicate<Call> isKept =
+                call -> anyAllows(held, Stream.of(call), permission.scope(call), to);
+        List<Call> lost = allowed(permission, useful, from).filter(isKept.negate()).toList();
         if (lost.isEmpty()) {
             return Optional.empty();
         }
@@ -188,13 +183,10 @@ record PermissionImpact(String from, String to, Usage usage) {
                     "public:GROUP:config/DATA_ID for each config under the ID public that the role needs (%s)"
                             .formatted(Baseline.some(separate)));
         }
+        String rights = String.join(", ", gained);
         String evidence =
                 "on %s, %s also lets %s %s in the default namespace"
-                        .formatted(
-                                server(),
-                                permission,
-                                Baseline.some(users),
-                                String.join(", ", gained));
+                        .formatted(server(), permission, Baseline.some(users), rights);
         String remedy =
                 replacements.isEmpty()
                         ? "delete that permission"

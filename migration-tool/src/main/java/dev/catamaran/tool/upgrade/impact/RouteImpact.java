@@ -67,14 +67,12 @@ record RouteImpact(String from, String to, Usage usage) {
     }
 
     private String describe(String change, String route, List<LoggedCall> calls) {
+        String server =
+                to.equals(ReleaseDifferences.MEMBER)
+                        ? "During the upgrade, a member"
+                        : "Nacos " + to;
         return "%s %s %s, which is called by %s"
-                .formatted(
-                        to.equals(ReleaseDifferences.MEMBER)
-                                ? "During the upgrade, a member"
-                                : "Nacos " + to,
-                        change,
-                        route,
-                        LoggedCall.describeCallers(calls));
+                .formatted(server, change, route, LoggedCall.describeCallers(calls));
     }
 
     private Collection<List<LoggedCall>> callsByRoute() {

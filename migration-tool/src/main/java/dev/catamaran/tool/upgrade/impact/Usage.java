@@ -38,10 +38,7 @@ public record Usage(
 
     /** The MD5 of the config with the same group and data ID in this namespace. */
     Optional<String> md5(String namespace, ConfigKey config) {
-        return Optional.ofNullable(
-                content.get(
-                        ContentKey.of(
-                                ContentKey.Type.CONFIG,
-                                List.of(namespace, config.group(), config.dataId()))));
+        List<String> fields = List.of(namespace, config.group(), config.dataId());
+        return Optional.ofNullable(content.get(ContentKey.of(ContentKey.Type.CONFIG, fields)));
     }
 }

@@ -97,11 +97,8 @@ final class ClientReader {
         while (pages.hasNext() && configs.size() < MAX_CONFIGS) {
             pages.next().forEach(row -> configs.add(row.key()));
         }
-        return Parallel.map(
-                        configs.stream().limit(MAX_CONFIGS).toList(),
-                        PARALLEL,
-                        new Catalog(server::once)::listeners)
-                .stream()
+        List<ConfigKey> sample = configs.stream().limit(MAX_CONFIGS).toList();
+        return Parallel.map(sample, PARALLEL, new Catalog(server::once)::listeners).stream()
                 .flatMap(Set::stream)
                 .toList();
     }

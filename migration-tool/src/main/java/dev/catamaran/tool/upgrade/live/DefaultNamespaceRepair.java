@@ -139,9 +139,8 @@ record DefaultNamespaceRepair(ConfigClient client, Optional<Content> lastSeen) {
     }
 
     private Optional<String> seenMd5(ConfigKey key) {
-        return lastSeen.flatMap(
-                content ->
-                        content.md5(new ContentKey(ContentKey.Type.CONFIG, key.indexKey()), false));
+        ContentKey item = new ContentKey(ContentKey.Type.CONFIG, key.indexKey());
+        return lastSeen.flatMap(content -> content.md5(item, false));
     }
 
     private HistoryEntry lastChange(ConfigKey key) throws IOException {

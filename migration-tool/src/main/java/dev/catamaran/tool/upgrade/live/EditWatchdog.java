@@ -36,19 +36,11 @@ public final class EditWatchdog {
     /** Starts a shell that waits for the driver's death. The result ends it. */
     static Runnable start(String contextPath, Credentials admin, List<String> servers)
             throws IOException {
-        List<String> command =
-                new ArrayList<>(
-                        List.of(
-                                "sh",
-                                "-c",
-                                SCRIPT,
-                                "catamaran-watchdog",
-                                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                                "-XX:TieredStopAtLevel=1",
-                                "-cp",
-                                System.getProperty("java.class.path"),
-                                EditWatchdog.class.getName(),
-                                contextPath));
+        List<String> command = new ArrayList<>(List.of("sh", "-c", SCRIPT, "catamaran-watchdog"));
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.add("-XX:TieredStopAtLevel=1");
+        command.addAll(List.of("-cp", System.getProperty("java.class.path")));
+        command.addAll(List.of(EditWatchdog.class.getName(), contextPath));
         for (String server : servers) {
             // only the driver's process can resolve the names of containers
             Member member = Member.parse(server).orElseThrow();
@@ -65,22 +57,15 @@ public final class EditWatchdog {
 
     /** Takes the context path, and then the servers. */
     public static void main(String[] arguments) throws IOException {
+        Map<String, String> env = System.getenv();
         Credentials admin =
-                new Credentials(
-                        System.getenv().getOrDefault(USER, ""),
-                        System.getenv().getOrDefault(PASSWORD, ""));
+                new Credentials(env.getOrDefault(USER, ""), env.getOrDefault(PASSWORD, ""));
 
         List<String> servers = Stream.of(arguments).skip(1).toList();
-        for (Optional<String> failure :
-                Parallel.map(
-                        servers, servers.size(), server -> retry(arguments[0], admin, server))) {
-            if (failure.isPresent()) {
-                System.err.println(
-                        "warning: the driver has died, and Nacos may delete weights and offline"
-                                + " flags: "
-                                + failure.get());
-            }
-        }
+        String warning =
+                "warning: the driver has died, and Nacos may delete weights and offline flags: ";
+        Parallel.map(servers, servers.size(), server -> retry(arguments[0], admin, server))
+                .forEach(failure -> failure.map(warning::concat).ifPresent(System.err::println));
     }
 
     private static Optional<String> retry(String contextPath, Credentials admin, String server)

@@ -65,16 +65,13 @@ record FingerprintReader(
                     Fingerprint.ANONYMOUS + "config-read", access(config("fingerprint").reading()));
             probes.put(Fingerprint.ANONYMOUS + "config-write", access(config("absent").removal()));
             // the gate's own canary, because a row that Nacos 1.x wrote shows a time zone's effect
-            probes.put(
-                    Fingerprint.NEW_CONFIG_VALUE,
-                    publishAndRead(new Canary(Canary.Kind.CONFIG, 1, false).name()));
+            String canary = new Canary(Canary.Kind.CONFIG, 1, false).name();
+            probes.put(Fingerprint.NEW_CONFIG_VALUE, publishAndRead(canary));
             probes.put("chinese-data-id", publishAndRead("指纹"));
             server.once(config("指纹").removal());
-            probes.put(
-                    "config-decryption",
-                    new ConfigClient(server, kind).decryptsConfigs()
-                            ? Fingerprint.WORKS
-                            : "no cipher- config is decrypted");
+            boolean decrypts = new ConfigClient(server, kind).decryptsConfigs();
+            String decryption = decrypts ? Fingerprint.WORKS : "no cipher- config is decrypted";
+            probes.put("config-decryption", decryption);
         }
         return new Fingerprint(probes);
     }

@@ -35,6 +35,8 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -93,11 +95,9 @@ public final class HttpCluster implements ClusterClient, AutoCloseable {
         ServerAddress url = new ServerAddress("http://" + address, contextPath);
         LiveServer server = new LiveServer(url, credentials, PATIENCE, ANSWER_LIMIT);
         server.limitRate(callsPerSecond);
-        return new NodeReader(
-                address,
-                new LiveServer(url, Credentials.NONE, PATIENCE),
-                server,
-                new AdminClient(server, adminToken));
+        LiveServer anonymous = new LiveServer(url, Credentials.NONE, PATIENCE);
+        AdminClient admin = new AdminClient(server, adminToken);
+        return new NodeReader(address, anonymous, server, admin, new AtomicReference<>());
     }
 
     /** Every failure names its server. */
@@ -156,11 +156,8 @@ public final class HttpCluster implements ClusterClient, AutoCloseable {
     }
 
     private Inventory inventory(String address, Predicate<ServiceKey> wanted) throws IOException {
-        return at(
-                address,
-                node ->
-                        InventoryReader.read(
-                                node.server(), namespaces, wanted, sampler::sampleFrom));
+        Consumer<List<ServiceKey>> listed = sampler::sampleFrom;
+        return at(address, node -> InventoryReader.read(node.server(), namespaces, wanted, listed));
     }
 
     @Override

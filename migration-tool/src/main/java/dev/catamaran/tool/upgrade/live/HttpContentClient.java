@@ -55,10 +55,9 @@ record HttpContentClient(Function<String, NodeReader> nodes) implements ContentC
                         new ContentKey(ContentKey.Type.CONFIG, row.key().indexKey()),
                         ContentKey.comparableMd5(row.key(), row.md5()));
             }
-            Parallel.map(
-                            rows.stream().map(ConfigPages.Row::key).filter(askForBeta).toList(),
-                            PARALLEL,
-                            key -> beta(client, key))
+            List<ConfigKey> asked =
+                    rows.stream().map(ConfigPages.Row::key).filter(askForBeta).toList();
+            Parallel.map(asked, PARALLEL, key -> beta(client, key))
                     .forEach(beta -> beta.ifPresent(key -> items.put(key, "")));
         }
         Set<ContentKey.Type> unavailable = new HashSet<>();
@@ -66,9 +65,9 @@ record HttpContentClient(Function<String, NodeReader> nodes) implements ContentC
         if (namespaces.isEmpty()) {
             unavailable.add(ContentKey.Type.NAMESPACE);
         } else {
-            for (String id : namespaces.get()) {
-                items.put(new ContentKey(ContentKey.Type.NAMESPACE, id), "");
-            }
+            namespaces
+                    .get()
+                    .forEach(id -> items.put(new ContentKey(ContentKey.Type.NAMESPACE, id), ""));
         }
         for (ContentKey.Type type : AccountLists.FIELDS.keySet()) {
             new AccountLists(client.server(), client.kind())
@@ -99,10 +98,8 @@ record HttpContentClient(Function<String, NodeReader> nodes) implements ContentC
 
     @Override
     public boolean takesDefaultPassword(String address) throws IOException {
-        try (LiveServer server =
-                new LiveServer(
-                        nodes.apply(address).server().locate(),
-                        new Credentials("nacos", "nacos"))) {
+        Credentials stock = new Credentials("nacos", "nacos");
+        try (LiveServer server = new LiveServer(nodes.apply(address).server().locate(), stock)) {
             return !server.token().isEmpty();
         } catch (RefusedException e) {
             return false;

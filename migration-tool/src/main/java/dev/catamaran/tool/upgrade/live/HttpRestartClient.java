@@ -67,9 +67,8 @@ record HttpRestartClient(
     public boolean canConnect(String address) {
         Member member = Member.parse(address).orElseThrow();
         try (Socket socket = new Socket()) {
-            socket.connect(
-                    new InetSocketAddress(HostNames.resolve(member.host()), member.port()),
-                    CONNECT_TIMEOUT_MS);
+            var host = HostNames.resolve(member.host());
+            socket.connect(new InetSocketAddress(host, member.port()), CONNECT_TIMEOUT_MS);
             return true;
         } catch (IOException refused) {
             return false;
@@ -141,10 +140,9 @@ record HttpRestartClient(
 
     @Override
     public Set<String> replicas(String address, Set<String> connections) throws IOException {
-        return new NamingClients(server(address)::once, kind(address))
-                .ids().orElse(List.of()).stream()
-                        .filter(connections::contains)
-                        .collect(Collectors.toSet());
+        List<String> ids =
+                new NamingClients(server(address)::once, kind(address)).ids().orElse(List.of());
+        return ids.stream().filter(connections::contains).collect(Collectors.toSet());
     }
 
     @Override
@@ -203,11 +201,10 @@ record HttpRestartClient(
     public void expireEditsOfEnded(String address, Collection<InstanceKey> instances)
             throws IOException {
         Set<InstanceKey> ended = new HashSet<>(instances);
-        for (ServiceState service :
-                Parallel.map(
-                        instances.stream().map(InstanceKey::service).distinct().toList(),
-                        PARALLEL,
-                        new Catalog(server(address)::once, kind(address))::read)) {
+        List<ServiceKey> services =
+                instances.stream().map(InstanceKey::service).distinct().toList();
+        Catalog catalog = new Catalog(server(address)::once, kind(address));
+        for (ServiceState service : Parallel.map(services, PARALLEL, catalog::read)) {
             service.instances().forEach(one -> ended.remove(one.key()));
         }
         if (!ended.isEmpty()) {
@@ -299,9 +296,8 @@ record HttpRestartClient(
     /** The operator's own limits stay. */
     private ServerCall writeLimit(String address, boolean refuse) throws IOException {
         Map<String, Integer> limits = limitedUrls(address);
-        limits.compute(
-                ServerApi.instanceWritePrefix(contextPath),
-                (prefix, status) -> refuse ? 503 : null);
+        String prefix = ServerApi.instanceWritePrefix(contextPath);
+        limits.compute(prefix, (key, status) -> refuse ? 503 : null);
         return ServerApi.urlLimits(limits);
     }
 }

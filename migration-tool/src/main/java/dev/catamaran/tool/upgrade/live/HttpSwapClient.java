@@ -49,12 +49,8 @@ record HttpSwapClient(Function<String, NodeReader> nodes) implements SwapClient 
     }
 
     private ServerApi.Upgrade metrics(String address) throws IOException {
-        return api(address)
-                .upgrade()
-                .orElseThrow(
-                        () ->
-                                new IOException(
-                                        address + " does not tell from which store it serves"));
+        String problem = address + " does not tell from which store it serves";
+        return api(address).upgrade().orElseThrow(() -> new IOException(problem));
     }
 
     @Override
@@ -121,12 +117,10 @@ record HttpSwapClient(Function<String, NodeReader> nodes) implements SwapClient 
             ConfigKey twin = new ConfigKey("", key.group(), key.dataId());
             boolean differs = !named.getValue().equals(unnamed.get(twin));
             if (unnamed.containsKey(twin) && (differs || equal++ < EQUAL_PAIRS_READ)) {
-                pairs.add(
-                        new DefaultNamespaceSync.Pair(
-                                key.group() + "/" + key.dataId(),
-                                differs,
-                                configs.lastModified(twin),
-                                configs.lastModified(key)));
+                String name = key.group() + "/" + key.dataId();
+                var ofTwin = configs.lastModified(twin);
+                var ofKey = configs.lastModified(key);
+                pairs.add(new DefaultNamespaceSync.Pair(name, differs, ofTwin, ofKey));
             }
         }
         return DefaultNamespaceSync.conflicts(pairs);

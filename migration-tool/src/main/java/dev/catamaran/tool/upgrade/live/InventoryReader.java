@@ -57,12 +57,8 @@ final class InventoryReader {
                     .ifPresent(why -> overLimits.add(key.toString()));
         }
 
-        return new Inventory(
-                records,
-                registry.kind().hidesEmptyClusters(),
-                ephemeral(instances),
-                overLimits,
-                registered);
+        boolean hides = registry.kind().hidesEmptyClusters();
+        return new Inventory(records, hides, ephemeral(instances), overLimits, registered);
     }
 
     private static boolean isCanary(ServiceKey service) {

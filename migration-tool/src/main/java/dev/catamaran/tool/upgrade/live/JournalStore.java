@@ -103,20 +103,13 @@ record JournalStore(
         List<Step> steps = new ArrayList<>();
         for (StepResult done : progress.done()) {
             String subject = (done.step() + " " + done.node()).strip();
+            int index = steps.size();
             steps.add(
-                    new Step(
-                            steps.size(),
-                            subject,
-                            Step.State.DONE,
-                            "",
-                            done.summary(),
-                            done.endedMs()));
+                    new Step(index, subject, Step.State.DONE, "", done.summary(), done.endedMs()));
         }
-        progress.remaining()
-                .forEach(
-                        step ->
-                                steps.add(
-                                        Step.pending(steps.size(), step.name(), "", step.title())));
+        for (var step : progress.remaining()) {
+            steps.add(Step.pending(steps.size(), step.name(), "", step.title()));
+        }
         ObjectNode json = JSON.valueToTree(progress);
         json.put(REVISION, revision.incrementAndGet());
         // the journal first, since it refuses a driver that has lost the job

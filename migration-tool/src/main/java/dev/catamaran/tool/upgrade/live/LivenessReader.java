@@ -36,10 +36,8 @@ record LivenessReader(Function<String, NodeReader> nodes, Map<String, Set<String
                         .toList();
         Map<String, String> serverOfConnection = new HashMap<>();
         for (String node : nacos.isEmpty() ? Set.<String>of() : lists.keySet()) {
-            nodes.apply(node)
-                    .api()
-                    .connections()
-                    .forEach(one -> serverOfConnection.put(one.id(), node));
+            var api = nodes.apply(node).api();
+            api.connections().forEach(one -> serverOfConnection.put(one.id(), node));
         }
         return Parallel.map(
                         instances,
@@ -55,12 +53,9 @@ record LivenessReader(Function<String, NodeReader> nodes, Map<String, Set<String
         if (nacos.isEmpty() || !parts.matches()) {
             return Liveness.ASSUMED;
         }
-        InstanceKey key =
-                new InstanceKey(
-                        ServiceKey.parse(parts.group(1)),
-                        parts.group(2),
-                        Integer.parseInt(parts.group(3)),
-                        parts.group(4));
+        ServiceKey service = ServiceKey.parse(parts.group(1));
+        int port = Integer.parseInt(parts.group(3));
+        InstanceKey key = new InstanceKey(service, parts.group(2), port, parts.group(4));
         List<String> connections = new ArrayList<>();
         for (String node : lists.keySet()) {
             if (!isListed(instance, node) && isOffline(key, node)) {
@@ -83,10 +78,10 @@ record LivenessReader(Function<String, NodeReader> nodes, Map<String, Set<String
         if (!lists.containsKey(owner)) {
             throw new IOException("%s, which owns %s, does not answer".formatted(owner, instance));
         }
-        return new Liveness(
-                isListed(instance, owner)
-                        && !(nacos.contains(owner) && clients(owner).isSilent(key)),
-                owner);
+        if (!isListed(instance, owner)) {
+            return new Liveness(false, owner);
+        }
+        return new Liveness(!(nacos.contains(owner) && clients(owner).isSilent(key)), owner);
     }
 
     private boolean isListed(String instance, String node) {

@@ -47,10 +47,6 @@ record NodeReader(
         AdminClient admin,
         AtomicReference<ServerKind> known) {
 
-    NodeReader(String address, LiveServer anonymous, LiveServer server, AdminClient admin) {
-        this(address, anonymous, server, admin, new AtomicReference<>());
-    }
-
     /** The groups of Nacos 1.4, for persistent records and for embedded storage. */
     private static final List<String> GROUPS_OF_1X =
             List.of(ClusterApi.GROUP_OF_1X, "nacos_config");
@@ -75,11 +71,10 @@ record NodeReader(
                             ? cluster(server::once).self().flatMap(Node::version).orElse("")
                             : state.version();
             if (!NacosReleases.hasListedMajor(version)) {
-                return NodeState.unread(
-                        address,
-                        software,
+                String why =
                         "what answers is not Nacos 1.3 to 3.x, or is still starting. Check the port"
-                                + " and context-path");
+                                + " and context-path";
+                return NodeState.unread(address, software, why);
             }
             software = Software.valueOf("NACOS_" + version.charAt(0));
             return state.standalone() ? standalone(software, version) : nacos(software, version);
@@ -196,6 +191,11 @@ record NodeReader(
         }
         Map<String, String> members = new TreeMap<>();
         status.members().forEach(one -> members.put(one.address(), one.state()));
+        Optional<String> hold = Optional.of(status.holdReason()).filter(reason -> status.held());
+        Optional<String> wayBack = wayBackProblem(status);
+        MemberState member =
+                new MemberState(
+                        status.phase(), hold, wayBack, legacy.rules(), legacy.awaitsSnapshot());
         return new NodeState(
                 address,
                 Software.CATAMARAN,
@@ -203,13 +203,7 @@ record NodeReader(
                 problems,
                 members,
                 leaders,
-                Optional.of(
-                        new MemberState(
-                                status.phase(),
-                                Optional.of(status.holdReason()).filter(reason -> status.held()),
-                                wayBackProblem(status),
-                                legacy.rules(),
-                                legacy.awaitsSnapshot())));
+                Optional.of(member));
     }
 
     private static Optional<String> wayBackProblem(MemberStatus status) {

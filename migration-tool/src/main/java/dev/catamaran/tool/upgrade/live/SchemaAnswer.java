@@ -4,10 +4,11 @@ import dev.catamaran.tool.upgrade.plan.CheckResult;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import dev.catamaran.tool.upgrade.process.CommandProcess;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.function.UnaryOperator;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -27,38 +28,29 @@ public final class SchemaAnswer {
             json = MissingNode.getInstance();
         }
         if (!json.has("findings")) {
-            return CheckResult.of(
-                    new Finding(
-                            address,
-                            "node-unusable",
-                            "the database cannot be checked with the node's settings: "
-                                    + output.error(),
-                            "repair that"));
+            String evidence =
+                    "the database cannot be checked with the node's settings: " + output.error();
+            return CheckResult.of(new Finding(address, "node-unusable", evidence, "repair that"));
         }
         List<Finding> findings = new ArrayList<>();
         List<String> warnings = new ArrayList<>();
         for (JsonNode found : json.path("findings")) {
+            UnaryOperator<String> text = field -> found.path(field).asString("");
             if (found.hasNonNull("check")) {
+                String check = found.path("check").asString();
                 findings.add(
-                        new Finding(
-                                address,
-                                found.path("check").asString(),
-                                found.path("evidence").asString(""),
-                                found.path("remedy").asString("")));
+                        new Finding(address, check, text.apply("evidence"), text.apply("remedy")));
             } else {
                 warnings.add(
                         "Database (%s): %s. %s"
                                 .formatted(
-                                        found.path("code").asString(""),
-                                        found.path("what").asString(""),
-                                        found.path("todo").asString("")));
+                                        text.apply("code"),
+                                        text.apply("what"),
+                                        text.apply("todo")));
             }
         }
-        Set<String> digests =
-                json.path("digests")
-                        .valueStream()
-                        .map(JsonNode::asString)
-                        .collect(Collectors.toSet());
+        Set<String> digests = new HashSet<>();
+        json.path("digests").forEach(digest -> digests.add(digest.asString()));
         Map<String, Set<String>> stores = json.has("digests") ? Map.of(address, digests) : Map.of();
         return new CheckResult(findings, warnings, List.of(), List.of(), false, stores);
     }

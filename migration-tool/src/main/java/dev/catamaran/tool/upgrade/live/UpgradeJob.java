@@ -15,6 +15,7 @@ import dev.catamaran.tool.upgrade.driver.Admission;
 import dev.catamaran.tool.upgrade.driver.Driver;
 import dev.catamaran.tool.upgrade.file.Hosts;
 import dev.catamaran.tool.upgrade.report.UpgradeReport;
+import dev.catamaran.tool.upgrade.watch.Event;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +23,6 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -67,12 +67,9 @@ public record UpgradeJob(Observer observer, Path source, Path folders, String ve
      * @throws StepFailedException if another driver runs it now
      */
     public Optional<Job> unfinished(Journal journal) throws IOException, StepFailedException {
+        Set<JobState> open = Set.of(JobState.QUEUED, JobState.RUNNING, JobState.FAILED);
         Optional<Job> job =
-                journal
-                        .jobs(
-                                Set.of(JobState.QUEUED, JobState.RUNNING, JobState.FAILED),
-                                MAX_UNFINISHED)
-                        .stream()
+                journal.jobs(open, MAX_UNFINISHED).stream()
                         .filter(one -> one.verb().equals(VERB))
                         .filter(one -> cluster().equals(one.arguments().get(CLUSTER)))
                         .findFirst();
@@ -162,16 +159,12 @@ public record UpgradeJob(Observer observer, Path source, Path folders, String ve
             result = new Driver(observer, platform, store, progress, options).run();
         }
         finish(claim, result);
+        List<Event> events = store.timeline();
+        boolean upgraded = result.outcome() == Driver.Outcome.UPGRADED;
+        List<String> left =
+                progress.restarts() ? List.of() : platform.inspector().leftBehind(upgraded);
         UpgradeReport report =
-                new UpgradeReport(
-                        id,
-                        observer.file().addresses(),
-                        result,
-                        store.timeline(),
-                        progress.restarts()
-                                ? List.of()
-                                : platform.inspector()
-                                        .leftBehind(result.outcome() == Driver.Outcome.UPGRADED));
+                new UpgradeReport(id, observer.file().addresses(), result, events, left);
         return new Ending(id, result, write(report, folder), report.harm(), report.summary());
     }
 
@@ -191,15 +184,10 @@ public record UpgradeJob(Observer observer, Path source, Path folders, String ve
     }
 
     private String create(Journal journal, Driver.Options options) throws IOException {
-        TreeMap<String, String> arguments =
-                new TreeMap<>(
-                        Map.of(
-                                CLUSTER,
-                                cluster(),
-                                FILE,
-                                source.toAbsolutePath().toString(),
-                                FOLDER,
-                                folders.toAbsolutePath().toString()));
+        TreeMap<String, String> arguments = new TreeMap<>();
+        arguments.put(CLUSTER, cluster());
+        arguments.put(FILE, source.toAbsolutePath().toString());
+        arguments.put(FOLDER, folders.toAbsolutePath().toString());
         observer.file().hosts().ifPresent(hosts -> arguments.put(LAYOUT, layout()));
         return journal.create(VERB, options.operator(), options.host(), arguments);
     }
@@ -227,11 +215,9 @@ public record UpgradeJob(Observer observer, Path source, Path folders, String ve
                     case FAILED, UNDONE -> JobState.FAILED;
                 };
         String outcome = result.outcome().name().toLowerCase(Locale.ROOT).replace('_', ' ');
+        String detail = result.message().isEmpty() ? outcome : outcome + ": " + result.message();
         try {
-            claim.finish(
-                    state,
-                    "",
-                    result.message().isEmpty() ? outcome : outcome + ": " + result.message());
+            claim.finish(state, "", detail);
         } catch (IOException e) {
             // the embedded journal closes by itself when the process is told to end
             if (result.outcome() != Driver.Outcome.INTERRUPTED) {

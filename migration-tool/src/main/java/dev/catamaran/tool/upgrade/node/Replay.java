@@ -137,19 +137,19 @@ public final class Replay {
             stored.forEach(recorded::remove);
         }
         List<Comparison> comparisons = new ArrayList<>();
-        recorded.forEach(
-                (read, answer) -> {
-                    Optional<ConfigKey> lacking = read.request().config().filter(inTrial.negate());
-                    if (lacking.isEmpty()) {
-                        comparisons.add(new Comparison(read, answer, read.request(), answer.md5()));
-                    } else if (Content.isInMergedNamespace(lacking.get())
-                            && !answer.md5().isEmpty()
-                            && !stored.contains(read)) {
-                        ReadRequest probing = read.request().forConfig(Canary.GROUP, probeId);
-                        comparisons.add(
-                                new Comparison(read, answer, probing, Release.md5Of(probeId)));
-                    }
-                });
+        for (Map.Entry<Read, Answer> one : recorded.entrySet()) {
+            Read read = one.getKey();
+            Answer answer = one.getValue();
+            Optional<ConfigKey> lacking = read.request().config().filter(inTrial.negate());
+            if (lacking.isEmpty()) {
+                comparisons.add(new Comparison(read, answer, read.request(), answer.md5()));
+            } else if (Content.isInMergedNamespace(lacking.get())
+                    && !answer.md5().isEmpty()
+                    && !stored.contains(read)) {
+                ReadRequest probing = read.request().forConfig(Canary.GROUP, probeId);
+                comparisons.add(new Comparison(read, answer, probing, Release.md5Of(probeId)));
+            }
+        }
         ServedConfig probe = new ServedConfig(Canary.GROUP, probeId, kind);
         boolean needsProbe =
                 comparisons.stream().anyMatch(one -> !one.request().equals(one.read().request()));
@@ -163,12 +163,10 @@ public final class Replay {
                 trial.call(probe.removal());
             }
         }
+        long tookMs = recordingMs + ticker.nowMs() - beganMs;
         return SUMMARY
                 + "%d of %d sampled reads in %d ms, with no difference."
-                        .formatted(
-                                comparisons.size(),
-                                sampled,
-                                recordingMs + ticker.nowMs() - beganMs);
+                        .formatted(comparisons.size(), sampled, tookMs);
     }
 
     private void awaitSameAnswers(
@@ -203,10 +201,9 @@ public final class Replay {
                         sameStatus
                                 ? "other content"
                                 : answer.status() + " instead of " + one.recorded().status();
+                Read read = one.read();
                 differences.put(
-                        one,
-                        "%s gets %s; %s"
-                                .formatted(one.read().request(), how, one.read().callers()));
+                        one, "%s gets %s; %s".formatted(read.request(), how, read.callers()));
             }
         }
         return differences;

@@ -159,11 +159,9 @@ final class ScratchCopy implements AutoCloseable {
     void addData(Path home) throws IOException, Refusal {
         if (standalone) {
             // a Nacos 1.3 shows its records only to the real conversion
-            StandaloneData.convert(
-                    home.resolve("data"),
-                    folder.resolve("data"),
-                    Integer.parseInt(port()),
-                    () -> RecordSet.EMPTY);
+            Path data = home.resolve("data");
+            int port = Integer.parseInt(port());
+            StandaloneData.convert(data, folder.resolve("data"), port, () -> RecordSet.EMPTY);
         }
     }
 

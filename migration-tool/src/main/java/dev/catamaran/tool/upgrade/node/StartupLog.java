@@ -70,18 +70,15 @@ final class StartupLog {
 
     private List<String> output() throws IOException {
         List<String> console = console();
-        return (console.isEmpty() ? lines(SCRIPT_OUTPUT) : console)
-                .stream()
-                        .filter(
-                                line ->
-                                        !line.matches(
-                                                "\\s*|\\s+(at |\\.\\.\\. ).*|.* Nacos .*is"
-                                                        + " starting\\.+"))
-                        // the banner, whose lines begin with drawing characters
-                        .filter(line -> !line.matches("\\s*[,:;|'].*"))
-                        // the script echoes the JVM's command line
-                        .filter(line -> !line.contains("-Dnacos.home="))
-                        .toList();
+        List<String> lines = console.isEmpty() ? lines(SCRIPT_OUTPUT) : console;
+        String noise = "\\s*|\\s+(at |\\.\\.\\. ).*|.* Nacos .*is starting\\.+";
+        return lines.stream()
+                .filter(line -> !line.matches(noise))
+                // the banner, whose lines begin with drawing characters
+                .filter(line -> !line.matches("\\s*[,:;|'].*"))
+                // the script echoes the JVM's command line
+                .filter(line -> !line.contains("-Dnacos.home="))
+                .toList();
     }
 
     /** Nacos 3.x has renamed the file. */

@@ -93,9 +93,8 @@ public final class TrialContentCheck {
                     new ConfigClient(server, ServerKind.ANY_WITH_V3).pagesOfAllNamespaces();
             while (pages.hasNext()) {
                 for (ConfigPages.Row row : pages.next()) {
-                    items.putIfAbsent(
-                            new ContentKey(ContentKey.Type.CONFIG, row.key().indexKey()),
-                            row.md5());
+                    ContentKey key = new ContentKey(ContentKey.Type.CONFIG, row.key().indexKey());
+                    items.putIfAbsent(key, row.md5());
                 }
             }
         }

@@ -98,12 +98,10 @@ public record TrialStart(
                 compared = comparison.requireIn(copy.address(), login, copy.hasOwnStore());
             } catch (IOException e) {
                 copy.keepLogs();
+                String why = log.redacted(String.valueOf(e.getMessage()));
                 throw new Failure(
                         "the trial server of %s: %s. Its logs are in %s"
-                                .formatted(
-                                        node,
-                                        log.redacted(String.valueOf(e.getMessage())),
-                                        copy.logs()),
+                                .formatted(node, why, copy.logs()),
                         e instanceof Replay.AnswersDifferException ? List.of() : log.tail());
             }
             return "The target started with the settings of %s and served %s."

@@ -66,12 +66,11 @@ public record Agreement(Optional<SortedMap<String, Agreement.Suspect>> suspects)
             for (String instance : live) {
                 boolean there = other.ephemeral().contains(instance);
                 if (there != reference.ephemeral().contains(instance)) {
+                    String listing = there ? address : first;
+                    String lacking = there ? first : address;
                     String how =
                             "%s lists the ephemeral instance %s as healthy, and %s does not"
-                                    .formatted(
-                                            there ? address : first,
-                                            instance,
-                                            there ? first : address);
+                                    .formatted(listing, instance, lacking);
                     differing.put(
                             address + " " + instance,
                             new Suspect(Inventory.serviceOf(instance), how));

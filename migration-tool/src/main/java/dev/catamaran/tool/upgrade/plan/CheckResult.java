@@ -55,6 +55,10 @@ public record CheckResult(
         return releases.isEmpty() ? "" : releases.get(releases.size() - 1);
     }
 
+    public CheckResult withNotes(List<String> more) {
+        return and(ofNotes(more));
+    }
+
     public CheckResult and(CheckResult other) {
         Map<String, Set<String>> allStores = new TreeMap<>(stores);
         allStores.putAll(other.stores);

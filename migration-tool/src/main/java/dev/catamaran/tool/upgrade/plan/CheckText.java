@@ -54,10 +54,8 @@ public final class CheckText {
             if (groups.containsKey(heading)) {
                 lines.add(heading);
                 for (String note : groups.get(heading)) {
-                    lines.add(
-                            "  - "
-                                    + note.replace(CheckResult.CALLERS, "")
-                                            .replace(SecurityNotes.PREFIX, ""));
+                    String text = note.replace(CheckResult.CALLERS, "");
+                    lines.add("  - " + text.replace(SecurityNotes.PREFIX, ""));
                 }
             }
         }

@@ -37,20 +37,17 @@ public record Client(String address, String sdk, String version, boolean grpc) {
                     client.sdk.equals(UNKNOWN)
                             ? "an unknown SDK"
                             : (client.sdk + " " + client.version).strip();
-            addresses
-                    .computeIfAbsent(
-                            name + (client.grpc ? " over gRPC" : " over HTTP"),
-                            key -> new TreeSet<>())
-                    .add(client.address);
+            name += client.grpc ? " over gRPC" : " over HTTP";
+            addresses.computeIfAbsent(name, key -> new TreeSet<>()).add(client.address);
         }
         List<String> lines = new ArrayList<>();
-        addresses.forEach(
-                (name, all) -> {
-                    String line =
-                            "%s at %d addresses: %s"
-                                    .formatted(name, all.size(), Baseline.some(all));
-                    lines.add(line.replace(" 1 addresses", " 1 address"));
-                });
+        for (Map.Entry<String, Set<String>> sdk : addresses.entrySet()) {
+            Set<String> all = sdk.getValue();
+            String line =
+                    "%s at %d addresses: %s"
+                            .formatted(sdk.getKey(), all.size(), Baseline.some(all));
+            lines.add(line.replace(" 1 addresses", " 1 address"));
+        }
         return lines;
     }
 }

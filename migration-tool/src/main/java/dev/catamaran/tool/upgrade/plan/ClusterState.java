@@ -88,9 +88,9 @@ public record ClusterState(List<NodeState> nodes) {
      * for success.
      */
     public Optional<String> nextLeaderAfter(String address) {
+        NodeState node = node(address);
         boolean safe =
-                (node(address).runsNacos2OrLater()
-                                || node(address).phase().equals(Phase.FINALIZED.name()))
+                (node.runsNacos2OrLater() || node.phase().equals(Phase.FINALIZED.name()))
                         && oldestRelease()
                                 .filter(NacosReleases::acknowledgesRefusedWrites)
                                 .isEmpty();
@@ -131,9 +131,7 @@ public record ClusterState(List<NodeState> nodes) {
                         .map(one -> node(one).leaders().getOrDefault(NodeState.LEGACY_GROUP, ""))
                         .distinct()
                         .toList();
-        return named.size() == 1 && members.contains(named.get(0))
-                ? Optional.of(named.get(0))
-                : Optional.empty();
+        return named.stream().findFirst().filter(one -> named.size() == 1 && members.contains(one));
     }
 
     /** Whether every member that answers still follows the raft group of Nacos 1.4. */
@@ -163,10 +161,7 @@ public record ClusterState(List<NodeState> nodes) {
         return nodes.stream()
                 .flatMap(node -> node.member().flatMap(NodeState.MemberState::hold).stream())
                 .findFirst()
-                .map(
-                        reason ->
-                                "the cluster is held (%s); go on after catamaran release"
-                                        .formatted(reason));
+                .map("the cluster is held (%s); go on after catamaran release"::formatted);
     }
 
     public List<String> wayBackProblems() {
@@ -208,11 +203,11 @@ public record ClusterState(List<NodeState> nodes) {
                         .filter(other -> !"UP".equals(node.members().get(other)))
                         .map(other -> at + " sees " + other + " as " + node.members().get(other))
                         .forEach(problems::add);
-                new TreeSet<>(node.leaders().keySet())
-                        .stream()
-                                .filter(group -> "".equals(node.leaders().get(group)))
-                                .map(group -> at + " knows no leader of the raft group " + group)
-                                .forEach(problems::add);
+                for (String group : new TreeSet<>(node.leaders().keySet())) {
+                    if ("".equals(node.leaders().get(group))) {
+                        problems.add(at + " knows no leader of the raft group " + group);
+                    }
+                }
             }
         }
         return problems;

@@ -85,11 +85,8 @@ public record Content(
      */
     public Content withoutPublicRowsSince(Content before) {
         Map<ContentKey, String> served = new HashMap<>(items);
-        served.keySet()
-                .removeIf(
-                        key ->
-                                !before.items.containsKey(key)
-                                        && key.equals(publicRow(key).orElse(null)));
+        Predicate<ContentKey> isPublicRow = key -> key.equals(publicRow(key).orElse(null));
+        served.keySet().removeIf(key -> !before.items.containsKey(key) && isPublicRow.test(key));
         return new Content(served, unavailable, historyId);
     }
 
@@ -127,10 +124,8 @@ public record Content(
     public boolean mayHaveLdapUsers() {
         return unavailable.contains(ContentKey.Type.USER)
                 || items.keySet().stream()
-                        .anyMatch(
-                                key ->
-                                        key.type() == ContentKey.Type.USER
-                                                && key.name().startsWith("LDAP_"));
+                        .filter(key -> key.type() == ContentKey.Type.USER)
+                        .anyMatch(key -> key.name().startsWith("LDAP_"));
     }
 
     /** How many of each type can be compared with another reading, such as "2 configs, 1 user". */
@@ -150,12 +145,11 @@ public record Content(
      * The configs that may have a beta, going by a database's digests; all, if these do not tell.
      */
     public static Predicate<ConfigKey> betaCandidates(Set<String> digests) {
+        if (!digests.contains(ContentKey.BETAS_LISTED)) {
+            return config -> true;
+        }
         return config ->
-                !digests.contains(ContentKey.BETAS_LISTED)
-                        || isAmong(
-                                digests,
-                                new ContentKey(ContentKey.Type.BETA, config.indexKey()),
-                                "");
+                isAmong(digests, new ContentKey(ContentKey.Type.BETA, config.indexKey()), "");
     }
 
     /** A server of 3.x shows its default namespace as "", and may store it only as public. */

@@ -135,10 +135,8 @@ public record Edits(
         for (InstanceRecord instance : nodes.stream().flatMap(Inventory::instances).toList()) {
             String key = instance.key().toString();
             if (instances.containsKey(key) && !now.instances.containsKey(key)) {
-                lost.put(
-                        key,
-                        "%s was %s, and is now %s"
-                                .formatted(key, instances.get(key), Routing.DEFAULT));
+                Routing before = instances.get(key);
+                lost.put(key, "%s was %s, and is now %s".formatted(key, before, Routing.DEFAULT));
             }
             String service = instance.service().text();
             if (services.contains(service) && !now.services.contains(service)) {

@@ -57,11 +57,9 @@ public record Inventory(
     /** The part that belongs to these services. */
     public Inventory only(Predicate<ServiceKey> services) {
         Predicate<String> instances = instance -> services.test(serviceOf(instance));
+        var entries = records.entries().values().stream();
         return new Inventory(
-                RegistryTable.of(
-                        records.entries().values().stream()
-                                .filter(entry -> services.test(entry.key()))
-                                .toList()),
+                RegistryTable.of(entries.filter(entry -> services.test(entry.key())).toList()),
                 hidesEmptyClusters,
                 ephemeral.stream().filter(instances).collect(Collectors.toSet()),
                 overLimits.stream().filter(instances).collect(Collectors.toSet()),

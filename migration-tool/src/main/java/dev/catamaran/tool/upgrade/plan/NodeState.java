@@ -69,9 +69,7 @@ public record NodeState(
 
     /** Whether it is a Nacos server of an earlier release than this one. */
     public boolean runsBefore(String other) {
-        return release()
-                .filter(own -> own.compareTo(MemberVersion.parse(other).orElseThrow()) < 0)
-                .isPresent();
+        return runsRelease(own -> own.compareTo(MemberVersion.parse(other).orElseThrow()) < 0);
     }
 
     /** Whether it is a Nacos server of this release or a later one. */

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** Decides the steps from wherever a cluster stands, and why there is no way. */
@@ -153,11 +154,10 @@ public final class Planner {
 
     /** The position of the step with this name; for the name of a kind, that of its last step. */
     public static OptionalInt position(List<Step> steps, String name) {
-        return IntStream.range(0, steps.size())
-                .filter(
-                        i ->
-                                steps.get(i).name().equalsIgnoreCase(name)
-                                        || steps.get(i).kind().key().equalsIgnoreCase(name))
-                .max();
+        Predicate<Step> named =
+                step ->
+                        step.name().equalsIgnoreCase(name)
+                                || step.kind().key().equalsIgnoreCase(name);
+        return IntStream.range(0, steps.size()).filter(i -> named.test(steps.get(i))).max();
     }
 }

@@ -22,40 +22,29 @@ public record RunPlan(UpgradeFile file, List<Step> steps, boolean restarted) {
                         .distinct()
                         .collect(Collectors.joining(" and "));
 
-        List<String> lines =
-                new ArrayList<>(
-                        List.of(
-                                from.equals("Nacos " + target) || from.equals(Software.NONE.title())
-                                        ? "Plan: finish the upgrade to Nacos "
-                                                + (target.isEmpty() ? "2.x" : target)
-                                        : "Plan: from %s to Nacos %s, the %s way"
-                                                .formatted(
-                                                        from,
-                                                        target.isEmpty() ? "2.x" : target,
-                                                        file.way().key()),
-                                restartsLine(),
-                                timeLine(),
-                                "  Gaps:     " + gaps(),
-                                "  Way back: " + wayBack()));
-        file.then()
-                .ifPresent(
-                        next ->
-                                lines.add(
-                                        "  Then:     a second job goes on to %s, with one more restart of each server"
-                                                .formatted(next)));
+        String to = target.isEmpty() ? "2.x" : target;
+        String plan =
+                from.equals("Nacos " + target) || from.equals(Software.NONE.title())
+                        ? "Plan: finish the upgrade to Nacos " + to
+                        : "Plan: from %s to Nacos %s, the %s way"
+                                .formatted(from, to, file.way().key());
+        List<String> lines = linesAfter(plan);
+        lines.add("  Way back: " + wayBack());
+        String then =
+                "  Then:     a second job goes on to %s, with one more restart of each server";
+        file.then().ifPresent(next -> lines.add(then.formatted(next)));
         return lines;
     }
 
     /** The lines with which a rollback begins. The release is empty if it is unknown. */
     public List<String> rollbackLines(String release) {
-        return List.of(
-                "Plan: roll back to %s (steps: %s)"
-                        .formatted(
-                                release.isEmpty() ? "the earlier release" : "Nacos " + release,
-                                steps.stream().map(Step::name).collect(Collectors.joining(", "))),
-                restartsLine(),
-                timeLine(),
-                "  Gaps:     " + gaps());
+        String to = release.isEmpty() ? "the earlier release" : "Nacos " + release;
+        String names = steps.stream().map(Step::name).collect(Collectors.joining(", "));
+        return linesAfter("Plan: roll back to %s (steps: %s)".formatted(to, names));
+    }
+
+    private List<String> linesAfter(String plan) {
+        return new ArrayList<>(List.of(plan, restartsLine(), timeLine(), "  Gaps:     " + gaps()));
     }
 
     private boolean stopsAll() {

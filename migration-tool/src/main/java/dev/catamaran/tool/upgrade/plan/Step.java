@@ -74,10 +74,8 @@ public record Step(Kind kind, int number, String from, String to) {
         }
 
         public String key() {
-            return (this == LAST_ROLL ? ROLL : this)
-                    .name()
-                    .toLowerCase(Locale.ROOT)
-                    .replace('_', '-');
+            Kind named = this == LAST_ROLL ? ROLL : this;
+            return named.name().toLowerCase(Locale.ROOT).replace('_', '-');
         }
     }
 
@@ -143,14 +141,13 @@ public record Step(Kind kind, int number, String from, String to) {
     /** What may run on the nodes when the step has ended. */
     public Set<Software> allowed() {
         return switch (kind) {
-            case DOUBLE_WRITE, ROLL, LAST_ROLL, REBALANCE, ROLL_BACK, RESTART ->
+            case COMPARE, DOUBLE_WRITE, ROLL, LAST_ROLL, REBALANCE, ROLL_BACK, RESTART ->
                     Set.of(NACOS_2, NACOS_3);
             case REPLACE, RETURN -> Set.of(NACOS_1, NACOS_2, NACOS_3);
             case CATAMARAN, NACOS1 -> Set.of(NACOS_1, CATAMARAN);
             case MIRRORING, JRAFT, SOAK, FINALIZED, BACK_TO_MIRRORING, BACK_TO_LEGACY ->
                     Set.of(CATAMARAN);
             case NACOS2 -> Set.of(CATAMARAN, NACOS_2);
-            case COMPARE -> Set.of(NACOS_2, NACOS_3);
             case RESTORE -> Set.of(NACOS_1);
             case STOP_COMPANION -> Set.of(NACOS_1, NACOS_2);
             case PREFLIGHT, BACKUP, SCHEMA, COMPANION, PROVE ->

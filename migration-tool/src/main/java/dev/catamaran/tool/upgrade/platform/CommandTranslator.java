@@ -140,14 +140,11 @@ public final class CommandTranslator implements Platform {
     /** The logs are read anew, because the check may lie days back. All nodes share the sample. */
     private synchronized void sampleReads() throws InterruptedException {
         if (context.trial().needsSample()) {
-            context.trial()
-                    .select(
-                            AccessLog.read(
-                                            context.file().addresses(),
-                                            control::accessLog,
-                                            context.ticker()::nowMs,
-                                            context.log())
-                                    .calls());
+            List<String> nodes = context.file().addresses();
+            AccessLog log =
+                    AccessLog.read(
+                            nodes, control::accessLog, context.ticker()::nowMs, context.log());
+            context.trial().select(log.calls());
         }
     }
 

@@ -60,13 +60,7 @@ public record NodeSettings(
                 notes.add(ofAll ? note : address + ": " + note);
             }
             for (Setting setting : node.settings) {
-                String fate =
-                        "%s (%s) is %s: %s"
-                                .formatted(
-                                        setting.key(),
-                                        setting.source(),
-                                        setting.fate().name().toLowerCase(Locale.ROOT),
-                                        setting.effect());
+                String fate = describe(setting);
                 if (setting.needsAccept() && !accepted.contains(setting.key())) {
                     String remedy = "if you can do without it, add --accept " + setting.key();
                     findings.add(new Finding(address, "setting-dropped", fate, remedy));
@@ -85,12 +79,9 @@ public record NodeSettings(
         }
         boolean logins = nodes.values().stream().anyMatch(NodeSettings::logins);
         if (logins && !hasLogin) {
-            findings.add(
-                    new Finding(
-                            "",
-                            "login-missing",
-                            "logins are on, and the driver has none",
-                            "set CATAMARAN_FROM_USER and CATAMARAN_FROM_PASSWORD to an admin's"));
+            String evidence = "logins are on, and the driver has none";
+            String remedy = "set CATAMARAN_FROM_USER and CATAMARAN_FROM_PASSWORD to an admin's";
+            findings.add(new Finding("", "login-missing", evidence, remedy));
         }
         if (toNacos3
                 && !logins
@@ -112,6 +103,12 @@ public record NodeSettings(
         }
         boolean derby = nodes.values().stream().anyMatch(node -> Boolean.TRUE.equals(node.derby));
         return new CheckResult(findings, all, List.of(), List.of(), derby, Map.of());
+    }
+
+    private static String describe(Setting setting) {
+        String fate = setting.fate().name().toLowerCase(Locale.ROOT);
+        return "%s (%s) is %s: %s"
+                .formatted(setting.key(), setting.source(), fate, setting.effect());
     }
 
     private static Optional<Finding> difference(

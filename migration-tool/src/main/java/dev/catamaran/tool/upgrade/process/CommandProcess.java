@@ -111,12 +111,11 @@ public record CommandProcess(Path directory, Path folder, Duration limit) implem
     }
 
     private ProcessBuilder builder(CommandName name, List<String> arguments, Path log) {
+        Path out = name == CommandName.PACK_RECORDS ? records() : log;
         return new ProcessBuilder(arguments)
                 .directory(directory.toFile())
                 .redirectError(Redirect.appendTo(log.toFile()))
-                .redirectOutput(
-                        Redirect.appendTo(
-                                (name == CommandName.PACK_RECORDS ? records() : log).toFile()));
+                .redirectOutput(Redirect.appendTo(out.toFile()));
     }
 
     /** How a process ended. */
@@ -199,29 +198,24 @@ public record CommandProcess(Path directory, Path folder, Duration limit) implem
         // a server that a command starts must not inherit the admin's password
         builder.environment().remove("CATAMARAN_FROM_PASSWORD");
         Process process = builder.start();
-        Thread feeder =
-                new Thread(
-                        () -> {
-                            try (OutputStream out = process.getOutputStream()) {
-                                input.writeTo(out);
-                            } catch (IOException cutOff) {
-                                // the process has ended or gets half an archive; its exit code
-                                // tells
-                            }
-                        },
-                        "command-input");
+        Thread feeder = new Thread(() -> feed(process, input), "command-input");
         feeder.setDaemon(true);
         feeder.start();
         return process;
     }
 
+    private static void feed(Process process, Input input) {
+        try (OutputStream out = process.getOutputStream()) {
+            input.writeTo(out);
+        } catch (IOException cutOff) {
+            // the process has ended or gets half an archive; its exit code tells
+        }
+    }
+
     private void run(String what, ProcessBuilder builder, Input input, Path log)
             throws IOException, StepFailedException, InterruptedException {
-        Files.writeString(
-                log,
-                "--- " + Instant.now() + "\n",
-                StandardOpenOption.CREATE,
-                StandardOpenOption.APPEND);
+        String heading = "--- " + Instant.now() + "\n";
+        Files.writeString(log, heading, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         long offset = Files.size(log);
         Process process = start(builder, input);
         Path pidFile = folder.resolve("command-" + process.pid() + ".pid");
@@ -241,22 +235,18 @@ public record CommandProcess(Path directory, Path folder, Duration limit) implem
             children.forEach(ProcessHandle::destroyForcibly);
             failure =
                     ("did not end within %d s (timeouts.command) and was killed. It must not ask"
-                         + " questions or keep a server in the foreground. Raise that limit if it"
-                         + " only needs longer, as for a large database")
+                                    + " questions or keep a server in the foreground. Raise that limit if it"
+                                    + " only needs longer, as for a large database")
                             .formatted(seconds);
         } else if (process.exitValue() != 0) {
             failure = "ended with exit code " + process.exitValue();
         }
         Files.delete(pidFile);
         if (!failure.isEmpty()) {
+            String program = builder.command().get(0);
             throw new StepFailedException.CommandFailed(
                     "%s (%s) %s. Its output, all in %s:\n%s"
-                            .formatted(
-                                    what,
-                                    builder.command().get(0),
-                                    failure,
-                                    log,
-                                    tail(log, offset)),
+                            .formatted(what, program, failure, log, tail(log, offset)),
                     process.exitValue());
         }
     }

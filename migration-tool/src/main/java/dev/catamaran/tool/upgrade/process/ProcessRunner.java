@@ -49,14 +49,13 @@ public record ProcessRunner(UpgradeFile file, Path directory, Path folder)
     }
 
     private static boolean exists(String program, Path directory) {
+        File named =
+                program.startsWith("/") ? new File(program) : new File(directory.toFile(), program);
+        Stream<String> path = Stream.of(System.getenv().getOrDefault("PATH", "").split(":", -1));
         Stream<File> places =
                 program.contains("/")
-                        ? Stream.of(
-                                program.startsWith("/")
-                                        ? new File(program)
-                                        : new File(directory.toFile(), program))
-                        : Stream.of(System.getenv().getOrDefault("PATH", "").split(":", -1))
-                                .map(folder -> new File(folder, program));
+                        ? Stream.of(named)
+                        : path.map(folder -> new File(folder, program));
         return places.anyMatch(place -> place.isFile() && place.canExecute());
     }
 
@@ -71,6 +70,7 @@ public record ProcessRunner(UpgradeFile file, Path directory, Path folder)
     public CheckResult check(ClusterState cluster, int instances, Set<String> accepted)
             throws InterruptedException {
         List<Finding> findings = new ArrayList<>();
+        String fillIn = "write the image's name in its place";
         file.commands().values().stream()
                 .flatMap(List::stream)
                 .flatMap(List::stream)
@@ -80,13 +80,7 @@ public record ProcessRunner(UpgradeFile file, Path directory, Path folder)
                 .distinct()
                 .sorted()
                 .map(name -> "a command still holds " + name)
-                .map(
-                        why ->
-                                new Finding(
-                                        "",
-                                        "placeholder",
-                                        why,
-                                        "write the image's name in its place"))
+                .map(why -> new Finding("", "placeholder", why, fillIn))
                 .forEach(findings::add);
         for (String address : file.addresses()) {
             for (List<String> arguments : file.arguments(CommandName.CHECK_NODE, address)) {
@@ -100,21 +94,20 @@ public record ProcessRunner(UpgradeFile file, Path directory, Path folder)
                 findings,
                 List.of(
                         "With your own commands, settings, ports and Nacos 2.x are not checked"
-                            + " beforehand. catamaran upgrade init --ssh writes a file with which"
-                            + " they are."));
+                                + " beforehand. catamaran upgrade init --ssh writes a file with which"
+                                + " they are."));
     }
 
     private Optional<String> failure(List<String> arguments) throws InterruptedException {
         try {
+            ProcessBuilder builder = new ProcessBuilder(arguments).directory(directory.toFile());
             CommandProcess.Output output =
                     CommandProcess.capture(
-                            new ProcessBuilder(arguments).directory(directory.toFile()),
-                            CommandProcess.Input.NONE,
-                            file.times().command());
-            return Optional.of(
-                            "%s ended with exit code %d: %s"
-                                    .formatted(arguments.get(0), output.exitCode(), output.error()))
-                    .filter(text -> output.exitCode() != 0);
+                            builder, CommandProcess.Input.NONE, file.times().command());
+            String why =
+                    "%s ended with exit code %d: %s"
+                            .formatted(arguments.get(0), output.exitCode(), output.error());
+            return output.exitCode() == 0 ? Optional.empty() : Optional.of(why);
         } catch (IOException e) {
             return Optional.of(String.valueOf(e.getMessage()));
         }

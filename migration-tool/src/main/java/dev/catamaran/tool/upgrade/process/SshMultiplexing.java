@@ -28,15 +28,10 @@ final class SshMultiplexing {
             Path socket = folder.resolve("s");
             folder.toFile().deleteOnExit();
             socket.toFile().deleteOnExit();
+            String path = "ControlPath=" + socket;
             // a socket's path is limited to about 100 bytes, and ssh appends 17
             return socket.toString().matches("[\\w/.-]{1,80}")
-                    ? List.of(
-                            "-o",
-                            "ControlMaster=auto",
-                            "-o",
-                            "ControlPersist=30",
-                            "-o",
-                            "ControlPath=" + socket)
+                    ? List.of("-o", "ControlMaster=auto", "-o", "ControlPersist=30", "-o", path)
                     : List.of();
         } catch (IOException e) {
             return List.of();

@@ -32,11 +32,8 @@ final class LaneChart {
     private LaneChart(List<String> nodes, List<StepResult> steps) {
         this.nodes = nodes;
         this.beginMs = steps.stream().mapToLong(StepResult::beganMs).min().orElseThrow();
-        this.spanMs =
-                Math.max(
-                        1,
-                        steps.stream().mapToLong(StepResult::endedMs).max().orElseThrow()
-                                - beginMs);
+        long endMs = steps.stream().mapToLong(StepResult::endedMs).max().orElseThrow();
+        this.spanMs = Math.max(1, endMs - beginMs);
     }
 
     /** Empty before the first step has ended. */
@@ -52,12 +49,11 @@ final class LaneChart {
                 .forEach(
                         step -> chart.addStep(step, step.node().isEmpty() ? "#5a6675" : "#2563b8"));
         progress.failures().forEach(step -> chart.addStep(step, "#c9372c"));
-        events.stream()
-                .filter(
-                        event ->
-                                event.kind() == Event.Kind.DISTURBANCE
-                                        || event.kind() == Event.Kind.HARM)
-                .forEach(chart::addEvent);
+        for (Event event : events) {
+            if (event.kind() == Event.Kind.DISTURBANCE || event.kind() == Event.Kind.HARM) {
+                chart.addEvent(event);
+            }
+        }
         return """
         <div class="table"><svg class="lanes" viewBox="0 0 1000 %d" role="img" aria-label="the steps and disturbances of each server over time">
         %s</svg></div>
@@ -124,10 +120,8 @@ final class LaneChart {
         }
         String colour = event.kind() == Event.Kind.HARM ? "#c9372c" : "#e8a33d";
         String dot = "<circle cx='%d' cy='%d' r='4' fill='%s'><title>%s</title></circle>\n";
+        long x = x(event.atMs());
         firstLines.forEach(
-                (node, line) ->
-                        svg.append(
-                                dot.formatted(
-                                        x(event.atMs()), y(node) + 25, colour, escape(line))));
+                (node, line) -> svg.append(dot.formatted(x, y(node) + 25, colour, escape(line))));
     }
 }

@@ -50,37 +50,32 @@ public record UpgradeReport(
             """;
 
     /** A row of the timeline; its kind is a style class. */
-    private record Row(
-            long atMs, String kind, String what, String node, String took, String text) {}
+    private record Row(long atMs, String kind, String what, String node, String took, String text) {
+        static Row of(StepResult step, String kind, String what, String text) {
+            String took = Duration.ofMillis(step.endedMs() - step.beganMs()).toSeconds() + " s";
+            return new Row(step.beganMs(), kind, what, step.node(), took, text);
+        }
+    }
 
     /** The outcome in one sentence. */
     public static String headline(Driver.Result result) {
-        String next = result.progress().current().map(Step::name).orElse("its end");
-        String target = result.progress().target();
+        JobProgress progress = result.progress();
+        String next = progress.current().map(Step::name).orElse("its end");
+        String title = progress.current().map(Step::title).orElse("");
+        String differences = progress.differences().isEmpty() ? "" : " with differences";
         return switch (result.outcome()) {
             case UPGRADED ->
                     "Upgraded: every node runs %s, and every gate was passed."
-                            .formatted(later(result.progress()));
+                            .formatted(later(progress));
             case ROLLED_BACK ->
-                    "Rolled back%s: every node runs %s."
-                            .formatted(
-                                    result.progress().differences().isEmpty()
-                                            ? ""
-                                            : " with differences",
-                                    earlier(result.progress()));
+                    "Rolled back%s: every node runs %s.".formatted(differences, earlier(progress));
             case RESTARTED ->
                     "Restarted: every server has started anew, and every gate was passed.";
             case PAUSED -> "Paused before " + next + ".";
             case UNCONFIRMED ->
-                    target.isEmpty()
+                    progress.target().isEmpty()
                             ? "Paused in JRAFT: FINALIZED cannot be undone, and needs your yes."
-                            : "Paused before %s, which needs your yes: %s."
-                                    .formatted(
-                                            next,
-                                            result.progress()
-                                                    .current()
-                                                    .map(Step::title)
-                                                    .orElse(""));
+                            : "Paused before %s, which needs your yes: %s.".formatted(next, title);
             case REFUSED -> "Refused before any server was changed.";
             case FAILED -> "Stopped at " + next + ".";
             case UNDONE -> "Stopped at " + next + ", which was undone.";
@@ -129,9 +124,7 @@ public record UpgradeReport(
     /** Green only for an upgrade that ended without harm and without an undo. */
     private String mood() {
         boolean harmless =
-                events.stream()
-                        .map(Event::kind)
-                        .noneMatch(kind -> kind == Event.Kind.HARM || kind == Event.Kind.UNDO);
+                harm().isEmpty() && events.stream().noneMatch(one -> one.kind() == Event.Kind.UNDO);
         return switch (result.outcome()) {
             case UPGRADED, RESTARTED -> harmless ? "good" : "open";
             case FAILED, REFUSED -> "bad";
@@ -153,6 +146,7 @@ public record UpgradeReport(
                     .map(last -> "The last stop was at " + last.step() + ": " + last.summary())
                     .ifPresent(verdict::add);
         }
+        String lanes = LaneChart.html(nodes, result.progress(), events);
         return """
         <!doctype html>
         <html lang="en"><head><meta charset="utf-8">
@@ -183,22 +177,17 @@ public record UpgradeReport(
                         mood(),
                         escape(headline(result)),
                         verdict.stream().map(line -> "\n" + escape(line)).collect(joining()),
-                        summary().stream()
-                                        .map(
-                                                line ->
-                                                        "<dt>"
-                                                                + escape(line)
-                                                                        .replaceFirst(
-                                                                                ": +", "</dt><dd>")
-                                                                + "</dd>\n")
-                                        .collect(joining("", "<dl>", "</dl>\n"))
-                                + LaneChart.html(nodes, result.progress(), events)
-                                + exposures()
-                                + InstanceChart.html(events),
+                        summaryList() + lanes + exposures() + InstanceChart.html(events),
                         timeline().stream().map(UpgradeReport::html).collect(joining()),
                         remains().stream()
                                 .map(line -> "<li>" + escape(line) + "</li>")
                                 .collect(joining("\n")));
+    }
+
+    private String summaryList() {
+        return summary().stream()
+                .map(line -> "<dt>" + escape(line).replaceFirst(": +", "</dt><dd>") + "</dd>\n")
+                .collect(joining("", "<dl>", "</dl>\n"));
     }
 
     private String exposures() {
@@ -208,11 +197,8 @@ public record UpgradeReport(
                         .map(event -> "<li>" + escape(event.text()) + "</li>\n")
                         .distinct()
                         .collect(joining());
-        return items.isEmpty()
-                ? ""
-                : "<details><summary>What the upgrade does not close</summary>\n<ul>"
-                        + items
-                        + "</ul></details>\n";
+        String summary = "<details><summary>What the upgrade does not close</summary>\n";
+        return items.isEmpty() ? "" : summary + "<ul>" + items + "</ul></details>\n";
     }
 
     private List<Row> timeline() {
@@ -220,24 +206,11 @@ public record UpgradeReport(
         List<Row> rows = new ArrayList<>();
         for (int i = 0; i < progress.done().size(); i++) {
             StepResult done = progress.done().get(i);
-            rows.add(
-                    new Row(
-                            done.beganMs(),
-                            "done",
-                            done.step(),
-                            done.node(),
-                            took(done),
-                            progress.steps().get(i).title() + "\n" + done.summary()));
+            String text = progress.steps().get(i).title() + "\n" + done.summary();
+            rows.add(Row.of(done, "done", done.step(), text));
         }
         for (StepResult failure : progress.failures()) {
-            rows.add(
-                    new Row(
-                            failure.beganMs(),
-                            "stop",
-                            failure.step() + " stopped",
-                            failure.node(),
-                            took(failure),
-                            failure.summary()));
+            rows.add(Row.of(failure, "stop", failure.step() + " stopped", failure.summary()));
         }
         for (Event event : events) {
             if (!event.text().isEmpty() && event.kind() != Event.Kind.EXPOSURE) {
@@ -250,10 +223,6 @@ public record UpgradeReport(
             rows.add(new Row(0, "pending", step.name(), "", "", "not done: " + step.title()));
         }
         return rows;
-    }
-
-    private static String took(StepResult step) {
-        return Duration.ofMillis(step.endedMs() - step.beganMs()).toSeconds() + " s";
     }
 
     private List<String> remains() {
@@ -276,15 +245,11 @@ public record UpgradeReport(
         }
         progress.paused().stream()
                 .filter(entry -> !progress.pausedSwitches().contains(entry))
-                .forEach(
-                        entry ->
-                                remains.add(
-                                        "The " + entry + " may still have its temporary value."));
+                .map(entry -> "The " + entry + " may still have its temporary value.")
+                .forEach(remains::add);
         if (!progress.pausedSwitches().isEmpty()) {
-            remains.add(
-                    "The expiry checks of "
-                            + String.join(", ", progress.pausedSwitches())
-                            + " may still be paused.");
+            String servers = String.join(", ", progress.pausedSwitches());
+            remains.add("The expiry checks of " + servers + " may still be paused.");
         }
         if (!done.isEmpty()) {
             remains.add(
@@ -297,12 +262,8 @@ public record UpgradeReport(
     }
 
     private static String html(Row row) {
-        String time =
-                row.atMs() == 0
-                        ? ""
-                        : Instant.ofEpochSecond(row.atMs() / 1000)
-                                .toString()
-                                .replaceAll("[TZ]", " ");
+        Instant at = Instant.ofEpochSecond(row.atMs() / 1000);
+        String time = row.atMs() == 0 ? "" : at.toString().replaceAll("[TZ]", " ");
         return Stream.of(time, row.what(), row.node(), row.took(), row.text())
                 .map(cell -> "<td>" + escape(cell) + "</td>")
                 .collect(joining("", "<tr class=\"" + row.kind() + "\">", "</tr>\n"));

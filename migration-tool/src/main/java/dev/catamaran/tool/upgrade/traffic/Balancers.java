@@ -73,14 +73,12 @@ record Balancers(List<String> words) {
 
     /** The notes on the driver's machine, which runs processes with these command lines. */
     static List<String> describeLocal(Stream<String> commands) {
+        String note = "%s runs on the driver's machine, whose calls pass the packet filter. %s";
         return commands.map(PROXY_COMMAND::matcher)
                 .filter(Matcher::lookingAt)
                 .map(found -> found.group(1))
                 .distinct()
-                .map(
-                        proxy ->
-                                "%s runs on the driver's machine, whose calls pass the packet filter. %s"
-                                        .formatted(proxy, UNPROTECTED))
+                .map(proxy -> note.formatted(proxy, UNPROTECTED))
                 .toList();
     }
 }

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /**
  * Controls traffic with {@code filter.sh} and {@code timer.sh}, on hosts and in local containers.
@@ -157,16 +158,12 @@ public final class PacketFilter implements TrafficControl {
         variables.put("seconds", Long.toString(rules.lifetime().toSeconds()));
         variables.put("pid", network.get().pid());
         variables.put("name", "catamaran_" + server.port() + rules.suffix());
-        variables.put(
-                "address",
-                file.way() == Way.SINGLE ? "" : HostNames.resolve(server.host()).getHostAddress());
+        String ip =
+                file.way() == Way.SINGLE ? "" : HostNames.resolve(server.host()).getHostAddress();
+        variables.put("address", ip);
         variables.put("port", Integer.toString(server.port()));
-        variables.put(
-                "ports",
-                file.addresses().stream()
-                        .map(one -> "" + member(one).port())
-                        .distinct()
-                        .collect(joining(" ")));
+        Stream<String> ports = file.addresses().stream().map(one -> "" + member(one).port());
+        variables.put("ports", ports.distinct().collect(joining(" ")));
         variables.put("context", file.contextPath());
         variables.put("driver", ownAddress(server));
         variables.put("peers", String.join(" ", rules.peers()));
@@ -208,18 +205,14 @@ public final class PacketFilter implements TrafficControl {
         for (String address : file.addresses()) {
             try {
                 String program = probe(address);
-                int port = Member.parse(address).orElseThrow().port();
+                int port = member(address).port();
+                long seconds = TIMEOUT.toSeconds();
                 notes.add(
                         program.equals(NO_FILTER)
                                 ? "No packet filter can be had for %s, so %s To prevent that, install nftables or iptables, and allow sudo."
                                         .formatted(address, COST)
                                 : "While a server is replaced, %s rules named catamaran_%d refuse its clients at the ports %d and %d, except applications on this machine and HTTP clients on the servers' hosts. They expire %d s after the driver has died. packet-filter: false turns them off."
-                                        .formatted(
-                                                program,
-                                                port,
-                                                port,
-                                                port + 1000,
-                                                TIMEOUT.toSeconds()));
+                                        .formatted(program, port, port, port + 1000, seconds));
                 notes.addAll(balancersAt(address).describe(address));
             } catch (IOException e) {
                 notes.add(
@@ -241,8 +234,8 @@ public final class PacketFilter implements TrafficControl {
                                     + " meanwhile, which expires nothing. delay-writes: false turns"
                                     + " the delay off."
                             : "Some HTTP naming writes fail when a server leaves or returns. To"
-                                  + " prevent that, the driver needs delay-writes: true, and a host"
-                                  + " or container with a packet filter for each server.");
+                                    + " prevent that, the driver needs delay-writes: true, and a host"
+                                    + " or container with a packet filter for each server.");
         }
         return notes.stream().distinct().toList();
     }

@@ -4,6 +4,7 @@ import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.upgrade.TrafficControl;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 
 /**
@@ -23,18 +24,10 @@ public record RequestTimer(Bash shell, String address, Duration delay) {
 
     private String call(String action, String request) throws IOException, InterruptedException {
         Member server = Member.parse(address).orElseThrow();
-        return shell.call(
-                "timer.sh",
-                Map.of(
-                        "action",
-                        action,
-                        "request",
-                        request,
-                        "host",
-                        server.host().replaceAll("[\\[\\]]", ""),
-                        "port",
-                        Integer.toString(server.port()),
-                        "seconds",
-                        Long.toString(delay.toSeconds())));
+        Map<String, String> variables = new HashMap<>(Map.of("action", action, "request", request));
+        variables.put("host", server.host().replaceAll("[\\[\\]]", ""));
+        variables.put("port", Integer.toString(server.port()));
+        variables.put("seconds", Long.toString(delay.toSeconds()));
+        return shell.call("timer.sh", variables);
     }
 }

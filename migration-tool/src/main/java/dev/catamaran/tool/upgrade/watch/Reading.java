@@ -93,16 +93,15 @@ public record Reading(List<NodeReading> nodes, Map<String, Set<String>> unedited
 
     /** The lists and writes that failed, apart from those at a server that is down on purpose. */
     public int failedProbes(Expectation expected) {
-        return nodes.stream()
-                .filter(
-                        node ->
-                                node.answer() == Answer.LISTED
-                                        || !(expected.outage() || expected.excuses(node.address())))
-                .mapToInt(
-                        node ->
-                                node.failedWrites().size()
-                                        + (node.answer() == Answer.LISTED ? 0 : 1))
-                .sum();
+        int failed = 0;
+        for (NodeReading node : nodes) {
+            if (node.answer() == Answer.LISTED) {
+                failed += node.failedWrites().size();
+            } else if (!expected.outage() && !expected.excuses(node.address())) {
+                failed += node.failedWrites().size() + 1;
+            }
+        }
+        return failed;
     }
 
     /** Whether any node lists instances. */

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Something wrong in one reading. It is harm only if it lasts; see {@link Verdict}.
@@ -64,12 +65,10 @@ public record Symptom(Kind kind, String node, String subject, String detail) {
             node.seesDown().stream()
                     .filter(other -> !expected.excuses(other))
                     .forEach(other -> symptoms.add(new Symptom(Kind.SEEN_DOWN, at, other, "")));
-            node.failedWrites()
-                    .forEach(
-                            (write, error) ->
-                                    symptoms.add(
-                                            new Symptom(
-                                                    Kind.FAILED_WRITE, at, write.title(), error)));
+            for (Map.Entry<Write, String> failed : node.failedWrites().entrySet()) {
+                String write = failed.getKey().title();
+                symptoms.add(new Symptom(Kind.FAILED_WRITE, at, write, failed.getValue()));
+            }
         }
         // failed writes still measure a planned outage
         symptoms.removeIf(one -> expected.outage() && one.kind() != Kind.FAILED_WRITE);

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.toList;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,6 +31,12 @@ public record Verdict(long atMs, Map<String, Verdict.Episode> episodes) {
         public Duration length() {
             return Duration.ofMillis(lastMs - firstMs);
         }
+
+        /** This episode, continued by a later one. The longer limit holds. */
+        private Episode followedBy(Episode later) {
+            Duration longer = Collections.max(List.of(limit, later.limit));
+            return new Episode(later.symptom, firstMs, later.lastMs, longer);
+        }
     }
 
     /** The verdict after one more reading. */
@@ -37,19 +44,8 @@ public record Verdict(long atMs, Map<String, Verdict.Episode> episodes) {
         Map<String, Episode> next = new TreeMap<>(episodes);
         next.values().removeIf(episode -> atMs - episode.lastMs() > RELAPSE_MS);
         for (Symptom symptom : Symptom.of(reading, expected)) {
-            Episode earlier = next.get(symptom.id());
-            Duration limit = symptom.limit(expected);
-            next.put(
-                    symptom.id(),
-                    earlier == null
-                            ? new Episode(symptom, nowMs, nowMs, limit)
-                            : new Episode(
-                                    symptom,
-                                    earlier.firstMs(),
-                                    nowMs,
-                                    limit.compareTo(earlier.limit()) > 0
-                                            ? limit
-                                            : earlier.limit()));
+            Episode now = new Episode(symptom, nowMs, nowMs, symptom.limit(expected));
+            next.merge(symptom.id(), now, Episode::followedBy);
         }
         return new Verdict(nowMs, next);
     }
@@ -90,12 +86,7 @@ public record Verdict(long atMs, Map<String, Verdict.Episode> episodes) {
 
     private List<Episode> harmful(Map<String, Liveness> suspects) {
         List<Episode> overdue = new ArrayList<>(overdue());
-        overdue.removeIf(
-                one ->
-                        one.symptom().kind().isOfInstance()
-                                && !suspects.getOrDefault(
-                                                one.symptom().subject(), Liveness.NOT_IN_SERVICE)
-                                        .inService());
+        overdue.removeIf(one -> isOutOfService(one.symptom(), suspects));
         boolean fewDisputed =
                 overdue.stream()
                                 .filter(Verdict::isDisputed)
@@ -104,6 +95,11 @@ public record Verdict(long atMs, Map<String, Verdict.Episode> episodes) {
                                 .count()
                         < DISPUTED_INSTANCES_THAT_HARM;
         return overdue.stream().filter(one -> !(fewDisputed && isDisputed(one))).toList();
+    }
+
+    private static boolean isOutOfService(Symptom symptom, Map<String, Liveness> suspects) {
+        return symptom.kind().isOfInstance()
+                && !suspects.getOrDefault(symptom.subject(), Liveness.NOT_IN_SERVICE).inService();
     }
 
     private static boolean isDisputed(Episode episode) {
@@ -133,17 +129,14 @@ public record Verdict(long atMs, Map<String, Verdict.Episode> episodes) {
                 .collect(groupingBy(Verdict::group, LinkedHashMap::new, toList()))
                 .values()
                 .stream()
-                .map(
-                        group ->
-                                "%s, %s"
-                                        .formatted(
-                                                group.get(0).length().toSeconds() == 0
-                                                        ? "briefly"
-                                                        : "for "
-                                                                + group.get(0).length().toSeconds()
-                                                                + " s",
-                                                group.get(0).symptom().describe(group.size() - 1)))
+                .map(Verdict::line)
                 .toList();
+    }
+
+    private static String line(List<Episode> group) {
+        long seconds = group.get(0).length().toSeconds();
+        String length = seconds == 0 ? "briefly" : "for " + seconds + " s";
+        return length + ", " + group.get(0).symptom().describe(group.size() - 1);
     }
 
     private static String group(Episode episode) {
