@@ -19,7 +19,7 @@ load() {
 start_single() {
     # on a given engine, "down" finds the containers by their network
     ! is_given || options+=(--network catamaran-it)
-    [[ $OPTIONS != *small* ]] || options+=(-p 9848:9848)
+    ! has small || options+=(-p 9848:9848)
     run docker tag "$old" localhost/nacos-server:latest
     run docker run -d --name nacos "${options[@]}" -p 8848:8848 -e MODE=standalone localhost/nacos-server
     is_given || run docker rmi "$old"
@@ -100,8 +100,9 @@ up() {
     options=(--restart always --memory 2g --log-opt max-size=50m --env-file "$dir/nacos.env")
     tr ' ' '\n' <<<"$settings" >"$dir/custom.properties"
     if reads_custom_properties; then options+=(-v "$custom") settings=; fi
-    # Java 17 refuses this flag of Java 8
-    { server_variables "$settings" && echo JAVA_TOOL_OPTIONS=-XX:+PrintGCDateStamps; } >"$dir/nacos.env"
+    server_variables "$settings" >"$dir/nacos.env"
+    # Java 17 refuses this flag of Java 8, so a target of 3.x would rightly fail its trial
+    [[ " $RELEASES" = *" 3."* ]] || echo JAVA_TOOL_OPTIONS=-XX:+PrintGCDateStamps >>"$dir/nacos.env"
     "start_$example"
 }
 

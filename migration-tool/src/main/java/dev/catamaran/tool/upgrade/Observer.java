@@ -230,7 +230,7 @@ public record Observer(
             throws StepFailedException, InterruptedException {
         List<T> result = new ArrayList<>();
         Action attempt = () -> result.add(call.get());
-await(what, limit, attempt.asCheck());
+        await(what, limit, attempt.asCheck());
         return result.get(0);
     }
 

@@ -174,7 +174,9 @@ public final class RunningJob implements TemporarySettings.Journal {
     }
 
     private void forget(Predicate<String> keys) throws IOException {
-        update(now -> now.withMarks(marks -> marks.keySet().removeIf(keys)));
+        if (progress.marks().keySet().stream().anyMatch(keys)) {
+            update(now -> now.withMarks(marks -> marks.keySet().removeIf(keys)));
+        }
     }
 
     public boolean hasBegun(CommandName name, String address) {

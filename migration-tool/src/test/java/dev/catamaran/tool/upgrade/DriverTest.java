@@ -92,7 +92,10 @@ class DriverTest {
             killed.cluster.seesProcesses = seed % 2 == 0;
             Random random = new Random(seed);
             Result[] last = new Result[1];
-            while (killed.isKilledAt(random.nextInt(20), () -> last[0] = killed.upgrade())) {
+            int kills = 0;
+            // a resumed restart journals up to 30 actions before it gets further than the last run
+            while (killed.isKilledAt(random.nextInt(60), () -> last[0] = killed.upgrade())) {
+                assertThat(++kills).as("kills without an end").isLessThan(500);
                 killed.cluster.advance(random.nextInt(30_000));
             }
             killed.assertEndsOn(Software.NACOS_2, last[0], "seed " + seed);

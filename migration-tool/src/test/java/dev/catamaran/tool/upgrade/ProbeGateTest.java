@@ -64,7 +64,8 @@ class ProbeGateTest {
                         "anna",
                         "host",
                         Set.of(),
-                        step -> true, false);
+                        step -> true,
+                        false);
 
         Driver.Result result = new Driver(observer, platform, run, plan, options).run();
 

@@ -140,7 +140,7 @@ class RestartSequenceTest {
     @Test
     void pushesAndPortsReturnWithinAMinuteOfAKillAtAnyChange() {
         int held = 0;
-        for (int change = 0; change < 120; change++) {
+        for (int change = 0; change < 180; change++) {
             Simulation killed = SwapTest.cluster(1, "2.2.3", "2.5.1");
             assertThat(killed.isKilledAt(change, killed::upgrade)).isTrue();
             held += killed.cluster.restarts.holdingPushes.size();

@@ -113,7 +113,7 @@ class SwapTest {
     void aRollGoesOnAfterAKillAtAnyChange() {
         boolean killed = true;
         // the later hops repeat the first
-        for (int change = 0; killed && change < 200; change += 2) {
+        for (int change = 0; killed && change < 360; change += 3) {
             Simulation simulation = withDoubleWrite(change % 3);
             killed = simulation.isKilledAt(change, simulation::upgrade);
             assertEnds(

@@ -64,7 +64,8 @@ abstract class ContainerSetup extends ClusterRun {
                 row + " builds its own images of Catamaran");
         variables.put("NODE_" + givenBy.toUpperCase(Locale.ROOT), property(givenBy, ""));
         variables.put("RELEASES", String.join(" ", row.releases()));
-        variables.put("OPTIONS", row.way() + " " + row.direction() + (row.has("small") ? " small" : ""));
+        variables.put(
+                "OPTIONS", row.way() + " " + row.direction() + (row.has("small") ? " small" : ""));
         variables.put("SETTINGS", String.join(" ", row.settings()));
         variables.put("NACOS_DOCKER", Supplies.path("catamaran.it.nacos-docker", "").toString());
         chooseImages();

@@ -118,7 +118,8 @@ public final class UpgradeRehearsal {
                             "rehearsal",
                             Worker.here().host(),
                             Set.of(),
-                            step -> false, false));
+                            step -> false,
+                            false));
         }
     }
 

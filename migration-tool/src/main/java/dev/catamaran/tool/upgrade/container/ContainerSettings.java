@@ -241,8 +241,8 @@ public record ContainerSettings(
 
     public static Finding ownBuild(String address, String what) {
         String evidence =
-                "%s runs no Nacos in %s as the official images do, so it is probably a project's own"
-                        + " build, whose changes the target would lack";
+                "%s runs no Nacos in %s as the official images do, so it is probably a project's"
+                        + " own build, whose changes the target would lack";
         return new Finding(
                 address, "own-build", evidence.formatted(what, HOME), Finding.OTHER_WAYS);
     }

@@ -203,7 +203,8 @@ public abstract class EngineCheck {
                 Container container = platform.existing(address);
                 if (container.usesHostNetwork() && !taken.add(console)) {
                     String evidence =
-                            "the console of Nacos 3.x needs port %d of its machine, which is not free";
+                            "the console of Nacos 3.x needs port %d of its machine, which is not"
+                                    + " free";
                     String remedy = "free it, or set nacos.console.port in the server's settings";
                     add(address, "port-taken", evidence.formatted(console), remedy);
                 }

@@ -79,7 +79,8 @@ public record ReleaseImages(Map<String, String> releases) {
 
     public String requireImageOf(String release) throws IOException {
         String missing =
-                "no image of the file holds Nacos %s. Name one again, or plan anew with --take-over";
+                "no image of the file holds Nacos %s. Name one again, or plan anew with"
+                        + " --take-over";
         return imageOf(release).orElseThrow(() -> new IOException(missing.formatted(release)));
     }
 }

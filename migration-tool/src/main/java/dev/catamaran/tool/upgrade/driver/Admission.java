@@ -1,8 +1,8 @@
 package dev.catamaran.tool.upgrade.driver;
-import dev.catamaran.tool.release.NacosReleases;
 
 import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.tool.companion.SecurityNotes;
+import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.upgrade.Canary;
 import dev.catamaran.tool.upgrade.JobProgress;
 import dev.catamaran.tool.upgrade.Mark;
@@ -171,10 +171,7 @@ public record Admission(
                         "a healthy cluster",
                         Duration.ofSeconds(15),
                         () -> observer.state().unready(allowed)));
-        platform.inspector()
-                .traffic()
-                .describe()
-                .forEach(note -> observer.say("note: " + note));
+        platform.inspector().traffic().describe().forEach(note -> observer.say("note: " + note));
         observer.say("note: " + SecurityNotes.ROTATION);
         String release =
                 observer.awaitState("a healthy cluster", now -> now.unready(allowed))

@@ -1,5 +1,4 @@
 package dev.catamaran.tool.upgrade.driver;
-import dev.catamaran.tool.upgrade.plan.ClusterState;
 
 import dev.catamaran.judgement.Phase;
 import dev.catamaran.registry.digest.RegistryTable;
@@ -27,6 +26,7 @@ import dev.catamaran.tool.upgrade.gate.Timeline;
 import dev.catamaran.tool.upgrade.gate.Watcher;
 import dev.catamaran.tool.upgrade.plan.Agreement;
 import dev.catamaran.tool.upgrade.plan.Baseline;
+import dev.catamaran.tool.upgrade.plan.ClusterState;
 import dev.catamaran.tool.upgrade.plan.Edits;
 import dev.catamaran.tool.upgrade.plan.Inventory;
 import dev.catamaran.tool.upgrade.plan.Planner;
@@ -290,15 +290,16 @@ public final class Driver {
         for (int i = job.progress().done().size(); i <= last; i++) {
             Step step = steps.get(i);
             String position = "[%d/%d] ".formatted(i + 1, steps.size());
-observer.log().accept(position + step.name() + ": " + step.title());
+            observer.log().accept(position + step.name() + ": " + step.title());
             canaries.requireNoOtherDriver();
             watcher.watch(step);
             if (undoesHarm()) {
                 watcher.alarm().arm();
             }
             if (step.kind() == Step.Kind.LAST_ROLL && step.crossesTo3x()) {
-                observer.say("Before the last server of 2.x stops: "
-                                        + PublicRoutes.balancerAdvice(step.to()));
+                observer.say(
+                        "Before the last server of 2.x stops: "
+                                + PublicRoutes.balancerAdvice(step.to()));
             }
             if (step.needsConsent() && !job.has(Mark.BEGAN) && !options.confirms().test(step)) {
                 return Outcome.UNCONFIRMED;
@@ -332,7 +333,7 @@ observer.log().accept(position + step.name() + ": " + step.title());
             }
             job.update(progress -> progress.withDone(result));
             long seconds = (result.endedMs() - result.beganMs()) / 1000;
-observer.say("done in %d s: %s".formatted(seconds, result.summary()));
+            observer.say("done in %d s: %s".formatted(seconds, result.summary()));
             allowedMissing = file.allowedMissing();
         }
         if (job.progress().current().isPresent()) {
@@ -511,7 +512,8 @@ observer.say("done in %d s: %s".formatted(seconds, result.summary()));
 
     private String companion() throws StepFailedException {
         if (file.companion().isEmpty()) {
-            throw new StepFailedException("the job began with a companion, and the file now has none. Name it again");
+            throw new StepFailedException(
+                    "the job began with a companion, and the file now has none. Name it again");
         }
         return file.companion().get().address();
     }
@@ -520,9 +522,7 @@ observer.say("done in %d s: %s".formatted(seconds, result.summary()));
     private void soak(Step step) throws IOException, StepFailedException, InterruptedException {
         begin(step);
         long end = job.markTime(Mark.SOAKING_SINCE) + file.times().soak().toMillis();
-        for (long left = end - observer.nowMs();
-                left > 0;
-                left = end - observer.nowMs()) {
+        for (long left = end - observer.nowMs(); left > 0; left = end - observer.nowMs()) {
             observer.say((left + 999) / 1000 + " s of the soak are left");
             observer.pause(Duration.ofMillis(Math.min(left, SOAK_ROUND_MS)));
             if (left > SOAK_ROUND_MS) {
@@ -541,8 +541,15 @@ observer.say("done in %d s: %s".formatted(seconds, result.summary()));
     }
 
     private boolean mayFinalize(Step step) throws StepFailedException, InterruptedException {
-        ClusterState cluster = observer.awaitState("every node to be ready", now -> now.anyMemberIn(Phase.FENCED) ? List.of("a switch is under way") : gate.unready(step, now));
-        return cluster.anyMemberIn(Phase.FINALIZED) || options.confirmsFinalize().test(phases.awaitFinalizable());
+        ClusterState cluster =
+                observer.awaitState(
+                        "every node to be ready",
+                        now ->
+                                now.anyMemberIn(Phase.FENCED)
+                                        ? List.of("a switch is under way")
+                                        : gate.unready(step, now));
+        return cluster.anyMemberIn(Phase.FINALIZED)
+                || options.confirmsFinalize().test(phases.awaitFinalizable());
     }
 
     private String changesSinceBackup()
@@ -592,8 +599,9 @@ observer.say("done in %d s: %s".formatted(seconds, result.summary()));
         interrupted |= Thread.interrupted();
         try {
             if (step.isPresent()) {
-                String action = job.mark(Mark.ACTION).map("\nThe last action was "::concat).orElse("");
-StepResult failure = result(step.get(), message + Outage.describe(job) + action);
+                String action =
+                        job.mark(Mark.ACTION).map("\nThe last action was "::concat).orElse("");
+                StepResult failure = result(step.get(), message + Outage.describe(job) + action);
                 job.update(progress -> progress.withFailure(failure));
                 if (!interrupted) {
                     job.clear(Mark.SOAKING_SINCE);

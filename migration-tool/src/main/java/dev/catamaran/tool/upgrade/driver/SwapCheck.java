@@ -129,11 +129,11 @@ record SwapCheck(Observer observer, Duration limit, Set<String> accepted) {
                     "the cluster still serves from its 1.x store, which Nacos 2.2 no longer"
                             + " reads";
             String remedy =
-                    ("Nacos moves to its 2.x store by itself once both count the same"
-                                    + " services and instances, and can leave settings behind, so run"
-                                    + " catamaran export first. Repair the services that catamaran"
-                                    + " doctor --members %s names, and run the check again. Do not"
-                                    + " turn the double write off: that drops the 1.x store")
+                    ("Nacos moves to its 2.x store by itself once both count the same services and"
+                         + " instances, and can leave settings behind, so run catamaran export"
+                         + " first. Repair the services that catamaran doctor --members %s names,"
+                         + " and run the check again. Do not turn the double write off: that drops"
+                         + " the 1.x store")
                             .formatted(on1x.get(0));
             findings.add(new Finding("", "serves-from-1x", evidence, remedy));
         } else if (!on1x.isEmpty()) {

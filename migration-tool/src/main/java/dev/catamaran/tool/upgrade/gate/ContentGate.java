@@ -1,12 +1,12 @@
 package dev.catamaran.tool.upgrade.gate;
 
-import dev.catamaran.tool.upgrade.JobProgress.StepResult;
 import dev.catamaran.tool.live.nacos.ConfigClient;
 import dev.catamaran.tool.model.config.ConfigKey;
 import dev.catamaran.tool.model.config.ContentKey;
 import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.upgrade.ContentClient;
 import dev.catamaran.tool.upgrade.JobProgress;
+import dev.catamaran.tool.upgrade.JobProgress.StepResult;
 import dev.catamaran.tool.upgrade.Mark;
 import dev.catamaran.tool.upgrade.Observer;
 import dev.catamaran.tool.upgrade.RunningJob;
@@ -71,8 +71,12 @@ public record ContentGate(Observer observer, RunningJob job, Step step, Set<Stri
                         ? job.betaCandidates()
                         : config -> false;
         List<Comparison> result = new ArrayList<>();
-        Observer.Call<Comparison> reading = () -> saved.isPresent() ? compare(saved.get(), node, newBetas) : new Comparison(client().read(node, newBetas), Set.of());
-List<String> unreadable = tryToRead(node, () -> result.add(reading.get()));
+        Observer.Call<Comparison> reading =
+                () ->
+                        saved.isPresent()
+                                ? compare(saved.get(), node, newBetas)
+                                : new Comparison(client().read(node, newBetas), Set.of());
+        List<String> unreadable = tryToRead(node, () -> result.add(reading.get()));
         if (result.isEmpty()) {
             if (onlyReports) {
                 if (job.progress().remaining().stream().skip(1).noneMatch(Step::endangersContent)) {
@@ -113,8 +117,9 @@ List<String> unreadable = tryToRead(node, () -> result.add(reading.get()));
                                 : "");
         long now = observer.nowMs();
         observer.warn(text);
-        StepResult failure = new StepResult(step.name(), node, now, now, JobProgress.NOT_KEPT + text);
-job.update(progress -> progress.withFailure(failure));
+        StepResult failure =
+                new StepResult(step.name(), node, now, now, JobProgress.NOT_KEPT + text);
+        job.update(progress -> progress.withFailure(failure));
     }
 
     /** Saves what a single server holds before its rollback, for the gate to compare with. */
@@ -124,16 +129,22 @@ job.update(progress -> progress.withFailure(failure));
             return;
         }
         Predicate<ConfigKey> betas = job.betaCandidates();
-        Observer.Action save = () -> {
-Content served = client().read(node, betas); if (mergesPublic()) { rehash(node, served, served.items().keySet()); }
-job.store().save(Saved.CONTENT, served); };
-String prefix = "the content could not be read before the stop: ";
-recordDifferences(node, tryToRead(node, save).stream().map(prefix::concat).toList());
-}
+        Observer.Action save =
+                () -> {
+                    Content served = client().read(node, betas);
+                    if (mergesPublic()) {
+                        rehash(node, served, served.items().keySet());
+                    }
+                    job.store().save(Saved.CONTENT, served);
+                };
+        String prefix = "the content could not be read before the stop: ";
+        recordDifferences(node, tryToRead(node, save).stream().map(prefix::concat).toList());
+    }
 
-private List<String> tryToRead(String node, Observer.Action reading) throws StepFailedException, InterruptedException {
-return observer.poll("the content of " + node, READ_LIMIT, reading.asCheck());
-}
+    private List<String> tryToRead(String node, Observer.Action reading)
+            throws StepFailedException, InterruptedException {
+        return observer.poll("the content of " + node, READ_LIMIT, reading.asCheck());
+    }
 
     /** Nacos 3.x lists the column md5, which is stale after an import by SQL. */
     private void rehash(String node, Content content, Set<ContentKey> keys) throws IOException {
@@ -178,7 +189,9 @@ return observer.poll("the content of " + node, READ_LIMIT, reading.asCheck());
         }
         try {
             Observer.Call<Comparison> call = () -> compare(saved.get(), node, config -> false);
-            return !observer.retry("the content of " + node, READ_LIMIT, call).differences().isEmpty();
+            return !observer.retry("the content of " + node, READ_LIMIT, call)
+                    .differences()
+                    .isEmpty();
         } catch (StepFailedException unreadable) {
             return false;
         }

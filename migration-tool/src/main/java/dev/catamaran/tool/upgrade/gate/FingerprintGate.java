@@ -56,8 +56,7 @@ public record FingerprintGate(Observer observer, RunningJob job, Set<String> acc
         // clients are affected meanwhile, so this does not wait as long as the other checks
         observer.await(
                 "every node to behave as before the upgrade",
-                Duration.ofMillis(
-                        Math.max(10_000, readySinceMs + 20_000 - observer.nowMs())),
+                Duration.ofMillis(Math.max(10_000, readySinceMs + 20_000 - observer.nowMs())),
                 () -> {
                     List<String> deviations = new ArrayList<>();
                     for (String address : observer.addresses()) {

@@ -1,5 +1,4 @@
 package dev.catamaran.tool.upgrade.gate;
-import java.util.function.Supplier;
 
 import dev.catamaran.tool.upgrade.Mark;
 import dev.catamaran.tool.upgrade.Observer;
@@ -21,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 
 /** The checks before and after a step. */
 public final class Gate {
@@ -119,8 +119,7 @@ public final class Gate {
     }
 
     public void renewBaseline() throws IOException, StepFailedException, InterruptedException {
-        Optional<Passed> recent =
-                passed.filter(one -> observer.nowMs() - one.atMs() <= REUSE_MS);
+        Optional<Passed> recent = passed.filter(one -> observer.nowMs() - one.atMs() <= REUSE_MS);
         passed = Optional.empty();
         if (recent.isPresent()) {
             keep(recent.get().baseline());
@@ -141,7 +140,7 @@ public final class Gate {
                 try {
                     read.add(observer.cluster().inventory(address));
                 } catch (IOException down) {
-                    observer.say(down.getMessage());
+                    observer.say(String.valueOf(down.getMessage()));
                 }
             }
             keep(read.isEmpty() ? job.store().baseline() : Baseline.of(read));
@@ -184,8 +183,7 @@ public final class Gate {
         }
         List<Inventory> last = new ArrayList<>();
         awaitAgreement(
-                "every node to hold the same records",
-                agreement(Baseline.EMPTY, last, List::of));
+                "every node to hold the same records", agreement(Baseline.EMPTY, last, List::of));
         notePassed(last);
         if (edits().areTracked()) {
             edits().require(last);
@@ -203,9 +201,15 @@ public final class Gate {
         Baseline before = job.store().baseline();
         Baseline first = job.store().read(Saved.FIRST_BASELINE).orElse(before);
         List<Inventory> last = new ArrayList<>();
-        Supplier<List<String>> missing = () -> observer.nowMs() < registeredByMs ? Departures.of(first, before, last).excess(allowed) : List.of();
+        Supplier<List<String>> missing =
+                () ->
+                        observer.nowMs() < registeredByMs
+                                ? Departures.of(first, before, last).excess(allowed)
+                                : List.of();
         try {
-awaitAgreement("every node to hold the same records and the instances from before the step", agreement(before, last, missing));
+            awaitAgreement(
+                    "every node to hold the same records and the instances from before the step",
+                    agreement(before, last, missing));
         } catch (StepFailedException failed) {
             if (!last.isEmpty()) {
                 requireInstances(first, before, last, allowed);
@@ -224,12 +228,15 @@ awaitAgreement("every node to hold the same records and the instances from befor
     }
 
     /** A comparison of the nodes that leaves its latest reading in {@code last}. */
-    private Observer.Check agreement(Baseline before, List<Inventory> last, Supplier<List<String>> further) {
-        return observer.agreement(before, reading -> {
-            last.clear();
-            last.addAll(reading.values());
-            return further.get();
-        });
+    private Observer.Check agreement(
+            Baseline before, List<Inventory> last, Supplier<List<String>> further) {
+        return observer.agreement(
+                before,
+                reading -> {
+                    last.clear();
+                    last.addAll(reading.values());
+                    return further.get();
+                });
     }
 
     /** An undo would not bring back instances that have ended, so the operator is asked. */
@@ -266,10 +273,12 @@ awaitAgreement("every node to hold the same records and the instances from befor
         String node = job.mark(Mark.NODE).orElse("");
         List<String> others = new ArrayList<>(observer.addresses());
         if (!others.remove(node) || others.size() < 2) {
-throw failure;
-}
-Observer.Check rest = observer.agreement(others, Baseline.EMPTY, reading -> List.of());
-throw observer.poll("the other nodes to agree", Duration.ZERO, rest).isEmpty() ? failure : failure.notCausedBy(node);
+            throw failure;
+        }
+        Observer.Check rest = observer.agreement(others, Baseline.EMPTY, reading -> List.of());
+        throw observer.poll("the other nodes to agree", Duration.ZERO, rest).isEmpty()
+                ? failure
+                : failure.notCausedBy(node);
     }
 
     private static String summary(Departures seen) {

@@ -64,8 +64,7 @@ final class ImpactMeter {
         missedMs.keySet().removeIf(ImpactMeter::isCanary);
         if (failedProbes > 0 || !missedMs.isEmpty()) {
             Impact impact = new Impact(failedProbes, missedMs);
-            timeline.append(
-                    new Event(observer.nowMs(), Event.Kind.IMPACT, "", 0, 0, impact));
+            timeline.append(new Event(observer.nowMs(), Event.Kind.IMPACT, "", 0, 0, impact));
         }
     }
 

@@ -373,9 +373,9 @@ public final class HostsPlatform implements ServerControl {
                         ? "Each new server has a unit of its own, which systemctl list-units 'nacos*' 'catamaran*' shows. The old Nacos has %s."
                                 .formatted(each(Hosts.Host::unit))
                         : "Without a unit, no new server starts at boot, and the old boot script"
-                                + " must not run on a node that has one. For the target, export that"
-                                + " JAVA_HOME and the variables of conf/catamaran.env, and run the"
-                                + " new bin/startup.sh with the same -m.");
+                              + " must not run on a node that has one. For the target, export that"
+                              + " JAVA_HOME and the variables of conf/catamaran.env, and run the"
+                              + " new bin/startup.sh with the same -m.");
         return left;
     }
 

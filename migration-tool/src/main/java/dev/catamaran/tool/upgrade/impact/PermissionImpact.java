@@ -38,8 +38,8 @@ record PermissionImpact(String from, String to, Usage usage) {
     /** Nacos checks a listen request against the namespace, since it names no single config. */
     private static final String LISTENERS =
             ". Applications that listen to configs get no updates with a permission for single"
-                    + " configs: move them and their configs to a namespace of their own, or let them"
-                    + " read the whole default namespace";
+                + " configs: move them and their configs to a namespace of their own, or let them"
+                + " read the whole default namespace";
 
     /** A stored permission. Its resource is {@code namespace:group:type/name}, with wildcards. */
     private record Permission(String role, String resource, String action) {

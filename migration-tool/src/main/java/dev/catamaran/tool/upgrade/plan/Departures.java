@@ -57,6 +57,9 @@ public record Departures(Baseline before, int replaced, Baseline missing, Set<St
 
     /** In each service, as many of the departed instances as it now has too few. */
     private static Set<String> unreplaced(Set<String> first, Set<String> before, Set<String> now) {
+        if (now.containsAll(before)) {
+            return Set.of();
+        }
         Map<String, List<String>> atFirst = byService(first);
         Map<String, List<String>> present = byService(now);
         Set<String> unreplaced = new HashSet<>();

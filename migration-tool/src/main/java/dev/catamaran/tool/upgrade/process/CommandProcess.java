@@ -235,8 +235,8 @@ public record CommandProcess(Path directory, Path folder, Duration limit) implem
             children.forEach(ProcessHandle::destroyForcibly);
             failure =
                     ("did not end within %d s (timeouts.command) and was killed. It must not ask"
-                                    + " questions or keep a server in the foreground. Raise that limit if it"
-                                    + " only needs longer, as for a large database")
+                         + " questions or keep a server in the foreground. Raise that limit if it"
+                         + " only needs longer, as for a large database")
                             .formatted(seconds);
         } else if (process.exitValue() != 0) {
             failure = "ended with exit code " + process.exitValue();

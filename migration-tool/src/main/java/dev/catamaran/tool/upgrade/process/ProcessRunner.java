@@ -94,8 +94,8 @@ public record ProcessRunner(UpgradeFile file, Path directory, Path folder)
                 findings,
                 List.of(
                         "With your own commands, settings, ports and Nacos 2.x are not checked"
-                                + " beforehand. catamaran upgrade init --ssh writes a file with which"
-                                + " they are."));
+                            + " beforehand. catamaran upgrade init --ssh writes a file with which"
+                            + " they are."));
     }
 
     private Optional<String> failure(List<String> arguments) throws InterruptedException {

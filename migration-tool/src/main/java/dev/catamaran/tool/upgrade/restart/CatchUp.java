@@ -1,11 +1,11 @@
 package dev.catamaran.tool.upgrade.restart;
-import dev.catamaran.tool.upgrade.JobStore;
 
 import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.registry.reconcile.Difference;
 import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.tool.model.config.ConfigKey;
+import dev.catamaran.tool.upgrade.JobStore;
 import dev.catamaran.tool.upgrade.Observer;
 import dev.catamaran.tool.upgrade.RestartClient;
 import dev.catamaran.tool.upgrade.Saved;
@@ -34,21 +34,17 @@ public record CatchUp(Observer observer, Gate gate, JobStore store, String node)
 
     /** A reload does not remove the configs that are deleted during a start. */
     static final Action NOTE_CONFIGS =
-            Action.untilStopped(
-                    "note-configs",
-                    restart -> of(restart).noteConfigs());
+            Action.untilStopped("note-configs", restart -> of(restart).noteConfigs());
 
-    static final Action AWAIT =
-            Action.always(
-                    "catch-up",
-                    restart -> of(restart).await());
+    static final Action AWAIT = Action.always("catch-up", restart -> of(restart).await());
 
     static final Action REFRESH_LISTS =
             Action.always(
                     "refresh-lists", restart -> refreshLists(restart.observer(), restart.node()));
 
     private static CatchUp of(Restart restart) {
-        return new CatchUp(restart.observer(), restart.gate(), restart.job().store(), restart.node());
+        return new CatchUp(
+                restart.observer(), restart.gate(), restart.job().store(), restart.node());
     }
 
     private RestartClient client() {
@@ -130,7 +126,8 @@ public record CatchUp(Observer observer, Gate gate, JobStore store, String node)
     }
 
     /** If the caches cannot be compared, the wait itself lets every missed notice arrive. */
-    private void awaitConfigs(List<ConfigKey> earlier) throws StepFailedException, InterruptedException {
+    private void awaitConfigs(List<ConfigKey> earlier)
+            throws StepFailedException, InterruptedException {
         Map<ConfigKey, String> suspects = new HashMap<>();
         Observer.Check current =
                 () -> {
@@ -144,6 +141,10 @@ public record CatchUp(Observer observer, Gate gate, JobStore store, String node)
                     suspects.keySet().removeAll(client().differingConfigs(peer(), suspects));
                     return suspects.keySet().stream().map(key -> key + " is behind").toList();
                 };
-        observer.awaitOrWarn(node + " to serve the current configs", CONFIG_NOTICES, current, "the configs of " + node + " were not seen to be current");
+        observer.awaitOrWarn(
+                node + " to serve the current configs",
+                CONFIG_NOTICES,
+                current,
+                "the configs of " + node + " were not seen to be current");
     }
 }

@@ -24,7 +24,6 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /**
  * Moves gRPC clients between servers without consumers noticing. Nacos drops a client's instances
@@ -111,7 +110,8 @@ public final class ConnectionDrain {
         T at(String server) throws IOException;
     }
 
-    private <T> T ask(String what, String server, Question<T> question) throws StepFailedException, InterruptedException {
+    private <T> T ask(String what, String server, Question<T> question)
+            throws StepFailedException, InterruptedException {
         return observer.retry(what + " of " + server, CALL_LIMIT, () -> question.at(server));
     }
 
@@ -123,9 +123,7 @@ public final class ConnectionDrain {
     Map<String, List<String>> connections() throws StepFailedException, InterruptedException {
         Map<String, List<String>> connections = new TreeMap<>();
         for (String server : observer.state().oldestFirstBesides("")) {
-            connections.put(
-                    server,
-                    ask("the connections", server, client()::connections));
+            connections.put(server, ask("the connections", server, client()::connections));
         }
         return connections;
     }
@@ -166,9 +164,7 @@ public final class ConnectionDrain {
             observer.say("holding pushes while %d gRPC clients move".formatted(first.size()));
         }
         for (String server : servers) {
-            instanceCounts.put(
-                    server,
-                    ask("the metrics", server, client()::instanceCount));
+            instanceCounts.put(server, ask("the metrics", server, client()::instanceCount));
         }
         AtomicInteger left = new AtomicInteger(Integer.MAX_VALUE);
         AtomicLong progressMs = new AtomicLong();
@@ -313,7 +309,8 @@ public final class ConnectionDrain {
                         instances = observer.cluster().inventory(servers.get(0)).registered();
                     }
                     client().keepEdits(
-                                    servers, instances.stream().map(InstanceRecord::key).toList()); });
+                                    servers, instances.stream().map(InstanceRecord::key).toList());
+                });
     }
 
     /**
@@ -354,7 +351,8 @@ public final class ConnectionDrain {
         return node.runsRelease(NacosReleases::keepsFirstClientRevision);
     }
 
-    private Set<String> newConnectionsBesides(String server) throws StepFailedException, InterruptedException {
+    private Set<String> newConnectionsBesides(String server)
+            throws StepFailedException, InterruptedException {
         Map<String, List<String>> all = connections();
         all.remove(server);
         Set<String> ids = idsOf(all);
@@ -389,10 +387,11 @@ public final class ConnectionDrain {
         List<Integer> before = counts();
         // planned once, since a load balancer may send the clients anywhere
         List<ClientMove> moves = ClientMove.balancing(connections());
-        begin(now -> {
-Set<String> open = idsOf(now);
-return moves.stream().filter(move -> open.contains(move.connection())).toList();
-});
+        begin(
+                now -> {
+                    Set<String> open = idsOf(now);
+                    return moves.stream().filter(move -> open.contains(move.connection())).toList();
+                });
         finish();
         return "; gRPC connections at each server: %s before, %s now".formatted(before, counts());
     }

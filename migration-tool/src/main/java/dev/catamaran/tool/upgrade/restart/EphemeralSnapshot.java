@@ -114,7 +114,8 @@ record EphemeralSnapshot(List<InstanceRecord> instances) {
                                         : List.of("some are not listed yet"));
         observer.awaitOrWarn(
                 "the ephemeral instances to be registered",
-                REGISTRATION_LIMIT, register.asCheck(),
+                REGISTRATION_LIMIT,
+                register.asCheck(),
                 CONSEQUENCE);
         observer.awaitOrWarn("every server to list them", LISTING_LIMIT, listed, CONSEQUENCE);
     }

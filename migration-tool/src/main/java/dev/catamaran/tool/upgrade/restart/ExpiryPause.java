@@ -33,9 +33,7 @@ record ExpiryPause(Observer observer, RunningJob job) {
      * meanwhile, and would tell the others that its share has expired.
      */
     static final Action PAUSE =
-            Action.always(
-                    "pause-expiry",
-                    restart -> restart.pause().beginForCluster());
+            Action.always("pause-expiry", restart -> restart.pause().beginForCluster());
 
     /** An undo must not wait for a cluster that the harm keeps from writing. */
     static final Action TRY_PAUSE =
@@ -56,9 +54,7 @@ record ExpiryPause(Observer observer, RunningJob job) {
                     "snapshot-pause", restart -> restart.pause().saveForNextStart(restart.node()));
 
     static final Action INCLUDE_SERVER =
-            Action.always(
-                    "extend-pause",
-                    restart -> restart.pause().awaitIncluded(restart.node()));
+            Action.always("extend-pause", restart -> restart.pause().awaitIncluded(restart.node()));
 
     static final Action RESUME = Action.always("resume-expiry", restart -> restart.pause().end());
 

@@ -98,7 +98,7 @@ record LeaderTransfer(Restart restart, Map<String, String> successors) {
 
     private void makeWhileWritesWait() throws StepFailedException, InterruptedException {
         List<String> all = restart.observer().addresses();
-Observer.Action write = () -> restart.gate().canaries().writeThroughEveryOwner(all);
+        Observer.Action write = () -> restart.gate().canaries().writeThroughEveryOwner(all);
         if (!successors.isEmpty()) {
             restart.fence().delayWrites(this::make, write.asCheck());
         }

@@ -1,6 +1,5 @@
 package dev.catamaran.tool.upgrade.restart;
 
-import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.upgrade.Observer;
 import dev.catamaran.tool.upgrade.file.CommandName;
@@ -75,7 +74,9 @@ record ManagedServer(
         if (NacosReleases.is(release, NacosReleases::isNacos3)) {
             return Software.NACOS_3;
         }
-        return NacosReleases.is(release, NacosReleases::servesGrpc) ? Software.NACOS_2 : Software.NACOS_1;
+        return NacosReleases.is(release, NacosReleases::servesGrpc)
+                ? Software.NACOS_2
+                : Software.NACOS_1;
     }
 
     boolean is(Software wanted) {

@@ -6,7 +6,6 @@ import dev.catamaran.tool.upgrade.Observer;
 import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
-import dev.catamaran.tool.upgrade.plan.Software;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -61,8 +60,7 @@ final class MemberSnapshot {
                             lookup.get()
                                     .orElseThrow(() -> new IOException("no Nacos server leads"));
                     // a snapshot without a new entry is skipped
-                    observer.cluster()
-                            .write(server, Canary.FIRST, "snapshot-" + observer.nowMs());
+                    observer.cluster().write(server, Canary.FIRST, "snapshot-" + observer.nowMs());
                     observer.cluster().requestSnapshot(server);
                 };
         observer.perform(who + " to take a snapshot", snapshot);

@@ -1,7 +1,6 @@
 package dev.catamaran.tool.upgrade.restart;
 
 import dev.catamaran.tool.release.NacosReleases;
-import dev.catamaran.tool.upgrade.ClientFence;
 import dev.catamaran.tool.upgrade.Observer;
 import dev.catamaran.tool.upgrade.RestartClient;
 import dev.catamaran.tool.upgrade.StepFailedException;
@@ -22,7 +21,8 @@ record Nacos1Return(Restart restart, RestartClient client, TrafficControl traffi
 
     private static final Duration LIMIT = TrafficControl.TIMEOUT.minusSeconds(5);
 
-    static final Action LEAVE_OLD_RAFT = Action.always("leave-old-raft", restart -> of(restart).run());
+    static final Action LEAVE_OLD_RAFT =
+            Action.always("leave-old-raft", restart -> of(restart).run());
 
     private static Nacos1Return of(Restart restart) {
         TrafficControl traffic = restart.job().inspector().traffic();
@@ -34,7 +34,9 @@ record Nacos1Return(Restart restart, RestartClient client, TrafficControl traffi
         restart.pause().begin(List.of(node));
         boolean refuses =
                 !traffic.equals(TrafficControl.NONE)
-                        && restart.cluster().node(node).runsRelease(NacosReleases::changesRaftAfterStart)
+                        && restart.cluster()
+                                .node(node)
+                                .runsRelease(NacosReleases::changesRaftAfterStart)
                         && observer.retry(node + " to refuse writes", LIMIT, this::refuseWrites);
         restart.fence().restrict(node, Access.PEERS);
         if (refuses) {

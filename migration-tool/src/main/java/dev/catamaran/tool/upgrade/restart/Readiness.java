@@ -36,10 +36,7 @@ final class Readiness {
     static final Action REQUIRE_FINGERPRINT =
             Action.always(
                     "require-fingerprint",
-                    restart ->
-                            restart.gate()
-                                    .fingerprint()
-                                    .require(readySinceMs(restart)));
+                    restart -> restart.gate().fingerprint().require(readySinceMs(restart)));
 
     static final Action AWAIT_PROBES = Action.always("await-probes", Readiness::awaitProbes);
 
@@ -49,11 +46,7 @@ final class Readiness {
     static final Action SETTLE =
             Action.always(
                     "settle",
-                    restart ->
-                            restart.gate()
-                                    .settle(
-                                            restart.step(),
-                                            readySinceMs(restart)));
+                    restart -> restart.gate().settle(restart.step(), readySinceMs(restart)));
 
     private Readiness() {}
 
@@ -114,11 +107,14 @@ final class Readiness {
                 .await(node + " to pass its probes", limit, () -> platform.probeProblems(node));
     }
 
-    private static void awaitPeers(Restart restart) throws StepFailedException, InterruptedException {
-restart.await("the other nodes to be ready", () -> restart.observer().state().unreadyBesides(restart.node()));
+    private static void awaitPeers(Restart restart)
+            throws StepFailedException, InterruptedException {
+        restart.await(
+                "the other nodes to be ready",
+                () -> restart.observer().state().unreadyBesides(restart.node()));
     }
 
     private static long readySinceMs(Restart restart) {
- return restart.job().number(Mark.READY_SINCE);
- }
+        return restart.job().number(Mark.READY_SINCE);
+    }
 }

@@ -1,7 +1,7 @@
 package dev.catamaran.tool.upgrade.restart;
-import dev.catamaran.tool.upgrade.ClusterClient;
 
 import dev.catamaran.tool.upgrade.ClientFence;
+import dev.catamaran.tool.upgrade.ClusterClient;
 import dev.catamaran.tool.upgrade.Observer;
 import dev.catamaran.tool.upgrade.RestartClient;
 import dev.catamaran.tool.upgrade.RunningJob;

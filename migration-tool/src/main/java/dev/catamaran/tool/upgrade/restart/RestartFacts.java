@@ -1,12 +1,10 @@
 package dev.catamaran.tool.upgrade.restart;
-import java.util.List;
 
-import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
 import dev.catamaran.tool.upgrade.plan.Software;
 import dev.catamaran.tool.upgrade.plan.Step;
+import java.util.List;
 import java.util.Set;
-import java.util.function.Predicate;
 
 /**
  * Everything that decides which actions a restart has.
@@ -63,5 +61,4 @@ record RestartFacts(
     boolean stopsLastNacos1() {
         return step.isStaged() && leaving.is(Software.NACOS_1) && nacos1Peers().isEmpty();
     }
-
 }

@@ -1,5 +1,4 @@
 package dev.catamaran.tool.upgrade.restart;
-import dev.catamaran.tool.upgrade.plan.NodeState;
 
 import static dev.catamaran.tool.upgrade.restart.RestartFacts.Condition.COMPANION;
 import static dev.catamaran.tool.upgrade.restart.RestartFacts.Condition.CONFIGS;
@@ -11,6 +10,7 @@ import static java.util.function.Predicate.not;
 
 import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.upgrade.file.CommandName;
+import dev.catamaran.tool.upgrade.plan.NodeState;
 import dev.catamaran.tool.upgrade.plan.Software;
 import dev.catamaran.tool.upgrade.plan.Step;
 import dev.catamaran.tool.upgrade.restart.RestartFacts.Condition;
@@ -82,7 +82,8 @@ final class RestartPlan {
     private void leave() {
         boolean isMember = facts.leaving().isMember();
         boolean careful = !facts.is(UNDO);
-        boolean keepsPauseApart = facts.cluster().node(facts.node()).runsRelease(not(NacosReleases::reads1xStore));
+        boolean keepsPauseApart =
+                facts.cluster().node(facts.node()).runsRelease(not(NacosReleases::reads1xStore));
 
         add(ClientAccess.CLOSE);
         addIf(facts.has(CONFIGS), CatchUp.NOTE_CONFIGS);
@@ -106,8 +107,10 @@ final class RestartPlan {
 
     /** Whether this server takes persistent writes only over HTTP, and another also over gRPC. */
     private boolean clientsWillChangeToGrpcWrites() {
-        Predicate<NodeState> overHttp = node -> node.runsRelease(not(NacosReleases::takesPersistentWritesOverGrpc));
-        return overHttp.test(facts.cluster().node(facts.node())) && !facts.cluster().where(not(overHttp)).isEmpty();
+        Predicate<NodeState> overHttp =
+                node -> node.runsRelease(not(NacosReleases::takesPersistentWritesOverGrpc));
+        return overHttp.test(facts.cluster().node(facts.node()))
+                && !facts.cluster().where(not(overHttp)).isEmpty();
     }
 
     private void changeData() {

@@ -169,8 +169,9 @@ public record RestartStep(
         RestartFacts facts = facts(node, cluster);
         if (facts.stopsLastNacos1()) {
             watcher.expect(Expectation.replacing(node, job.writeGap()));
-            observer.say("this is the last Nacos 1.x server: persistent writes may wait for about %d s"
-                                    .formatted(job.writeGap().toSeconds()));
+            observer.say(
+                    "this is the last Nacos 1.x server: persistent writes may wait for about %d s"
+                            .formatted(job.writeGap().toSeconds()));
         }
         try {
             runner.run(facts, stage(cluster.node(node)));
@@ -194,7 +195,8 @@ public record RestartStep(
 
     private void beginAnew(String node) throws IOException {
         job.forgetCommands(node);
-        job.clear(Mark.ANSWERED, Mark.STOPPED_AT, Mark.OUTAGE, Mark.LAST_WRITE, Mark.FAILED);
+        job.clear(Mark.ANSWERED, Mark.STOPPED_AT, Mark.OUTAGE, Mark.FAILED);
+        job.clear(Mark.LAST_WRITE, Mark.RECORDS_LEFT);
     }
 
     /** Uses only marks that every release has written, so it also resumes their jobs. */

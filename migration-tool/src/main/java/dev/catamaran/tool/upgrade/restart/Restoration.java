@@ -81,9 +81,7 @@ record Restoration(Restart restart, Observer observer, RunningJob job, List<Stri
         // beside a server of 1.3, they keep the old raft
         boolean changesRaft =
                 observer.state().nodes().stream()
-                        .allMatch(
-                                node ->
-                                        node.runsRelease(NacosReleases::changesRaftAfterStart));
+                        .allMatch(node -> node.runsRelease(NacosReleases::changesRaftAfterStart));
         for (String server : changesRaft ? nodes : List.<String>of()) {
             observer.await(
                     server + " to leave its old raft",

@@ -3,7 +3,6 @@ package dev.catamaran.tool.upgrade.restart;
 import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.upgrade.Canary;
-import dev.catamaran.tool.upgrade.ClusterClient;
 import dev.catamaran.tool.upgrade.Mark;
 import dev.catamaran.tool.upgrade.Observer;
 import dev.catamaran.tool.upgrade.RunningJob;
@@ -31,16 +30,16 @@ final class SingleServerData {
     private static final Duration READ_LIMIT = Duration.ofSeconds(10);
 
     private static final String NOT_RETURNED =
-            "the records could not return through the files, so persistent writes of the seconds around the restart may be missing. catamaran migrate --from can read the stopped server's data";
+            "the records could not return through the files, so persistent writes of the seconds"
+                    + " around the restart may be missing. catamaran migrate --from can read the"
+                    + " stopped server's data";
 
     /** The exit code of a Catamaran that does not know an action of {@code upgrade home}. */
     private static final int WRONG_USAGE = 2;
 
     /** For Nacos 1.3.1 and 1.3.2, whose files lack the records. */
     static final Action SAVE_RECORDS =
-            Action.untilStopped(
-                    "save-records",
-                    SingleServerData::saveBeforeUpgrade);
+            Action.untilStopped("save-records", SingleServerData::saveBeforeUpgrade);
 
     static final Action TRY_SAVE_RECORDS =
             Action.whileServing("save-records", SingleServerData::saveBeforeReturn)
@@ -76,7 +75,8 @@ final class SingleServerData {
             Action.always("verify-records", SingleServerData::verifyRecords);
 
     /** The old home may still have the lock of the job that stopped its server. */
-    static final Action RELEASE_OLD_JOB = Action.always("remove-old-lock", SingleServerData::removeOldLock);
+    static final Action RELEASE_OLD_JOB =
+            Action.always("remove-old-lock", SingleServerData::removeOldLock);
 
     private SingleServerData() {}
 
@@ -92,7 +92,8 @@ final class SingleServerData {
         job.set(Mark.CARRYING);
     }
 
-    private static void saveBeforeUpgrade(Restart restart) throws IOException, StepFailedException, InterruptedException {
+    private static void saveBeforeUpgrade(Restart restart)
+            throws IOException, StepFailedException, InterruptedException {
         saveRecords(restart.job(), restart.node(), restart.observer().inventory(restart.node()));
     }
 
@@ -235,11 +236,12 @@ final class SingleServerData {
         job.clear(Mark.CARRYING);
     }
 
-    private static void removeOldLock(Restart restart) throws IOException, StepFailedException, InterruptedException {
-String node = restart.node();
-String release = restart.cluster().node(node).version();
-restart.job().update(progress -> progress.withReleases(release, restart.step().to()));
-Observer.Action remove = () -> restart.cluster().remove(node, Canary.LOCK);
-restart.observer().perform("the old lock to be removed", remove);
+    private static void removeOldLock(Restart restart)
+            throws IOException, StepFailedException, InterruptedException {
+        String node = restart.node();
+        String release = restart.cluster().node(node).version();
+        restart.job().update(progress -> progress.withReleases(release, restart.step().to()));
+        Observer.Action remove = () -> restart.cluster().remove(node, Canary.LOCK);
+        restart.observer().perform("the old lock to be removed", remove);
     }
 }

@@ -234,8 +234,8 @@ public final class PacketFilter implements TrafficControl {
                                     + " meanwhile, which expires nothing. delay-writes: false turns"
                                     + " the delay off."
                             : "Some HTTP naming writes fail when a server leaves or returns. To"
-                                    + " prevent that, the driver needs delay-writes: true, and a host"
-                                    + " or container with a packet filter for each server.");
+                                  + " prevent that, the driver needs delay-writes: true, and a host"
+                                  + " or container with a packet filter for each server.");
         }
         return notes.stream().distinct().toList();
     }

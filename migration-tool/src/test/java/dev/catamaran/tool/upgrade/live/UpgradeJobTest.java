@@ -61,7 +61,8 @@ class UpgradeJobTest {
                                 "anna",
                                 "here",
                                 Set.of(),
-                                step -> false, false));
+                                step -> false,
+                                false));
     }
 
     @Test
@@ -153,7 +154,8 @@ class UpgradeJobTest {
                                     "anna",
                                     "here",
                                     Set.of(),
-                                    step -> false, false));
+                                    step -> false,
+                                    false));
 
             assertThat(ending.job()).isEqualTo(id);
             assertThat(ending.result().outcome())

@@ -83,8 +83,8 @@ class UpgradeReportTest {
         assertThat(html.substring(0, html.indexOf("<details>")))
                 .containsSubsequence(
                         "<dd>5 configs.",
-                        "saw harm",
                         "At worst, config writes waited or failed for about 7 s.",
+                        "saw harm",
                         "Next",
                         ">all servers<",
                         ">a<",
