@@ -1,17 +1,18 @@
 package dev.catamaran.tool.upgrade.restart;
 
 import dev.catamaran.registry.records.InstanceRecord;
+import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.tool.upgrade.Observer;
 import dev.catamaran.tool.upgrade.RestartClient;
 import dev.catamaran.tool.upgrade.Saved;
 import dev.catamaran.tool.upgrade.StepFailedException;
-import dev.catamaran.tool.upgrade.plan.Baseline;
-import dev.catamaran.tool.upgrade.plan.Edits;
+import dev.catamaran.tool.upgrade.plan.Inventory;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The ephemeral instances that the driver registers again after a stop of all servers, before it
@@ -105,18 +106,22 @@ record EphemeralSnapshot(List<InstanceRecord> instances) {
                         .collect(Collectors.toSet());
         Observer.Action register = () -> observer.cluster().restarts().register(node, instances);
         Observer.Check listed =
-                observer.agreement(
-                        new Baseline(keys, Set.of(), Edits.NONE),
-                        reading ->
-                                reading.values().stream()
-                                                .allMatch(one -> one.ephemeral().containsAll(keys))
-                                        ? List.of()
-                                        : List.of("some are not listed yet"));
+                () ->
+                        readServices(observer).allMatch(one -> one.ephemeral().containsAll(keys))
+                                ? List.of()
+                                : List.of("some are not listed yet");
         observer.awaitOrWarn(
                 "the ephemeral instances to be registered",
                 REGISTRATION_LIMIT,
                 register.asCheck(),
                 CONSEQUENCE);
         observer.awaitOrWarn("every server to list them", LISTING_LIMIT, listed, CONSEQUENCE);
+    }
+
+    /** Reading all persistent records too could outlast the 15 s that these instances live. */
+    private Stream<Inventory> readServices(Observer observer) throws IOException {
+        Set<ServiceKey> services =
+                instances.stream().map(InstanceRecord::service).collect(Collectors.toSet());
+        return observer.cluster().inventories(observer.addresses(), services).values().stream();
     }
 }
