@@ -42,8 +42,11 @@ final class Probes {
     /** The probes of one server by name; each throws if the server does not behave. */
     Map<String, Recorder.Call> at(String server) {
         Map<String, Recorder.Call> probes = new LinkedHashMap<>();
-        if (row.acceptsAnyParameter()) {
+        // this instance soon expires, and in a small registry one is more than allow-missing
+        if (row.acceptsAnyParameter() && !row.has("small")) {
             probes.put("2,000 characters of metadata", () -> registerLongMetadata(server));
+        }
+        if (row.acceptsAnyParameter()) {
             probes.put("a data id in Chinese", () -> publish(server, "订单.yaml", ""));
         }
         if (row.has("stock")) {
