@@ -102,7 +102,7 @@ final class SingleServerData {
             throws IOException, StepFailedException, InterruptedException {
         Observer observer = restart.observer();
         saveRecords(restart.job(), restart.node(), observer.inventory(restart.node(), READ_LIMIT));
-        String value = "before-stop-" + restart.nowMs();
+        String value = "last-write-" + restart.nowMs();
         Observer.Action write = () -> restart.cluster().write(restart.node(), Canary.FIRST, value);
         observer.await(restart.node() + " to store a canary", READ_LIMIT, write.asCheck());
         restart.job().set(Mark.LAST_WRITE, value);
