@@ -52,7 +52,6 @@ class WebBeans {
         String path = settings.relay().contextPath();
         FilterRegistrationBean<ContextPathFilter> bean =
                 new FilterRegistrationBean<>(new ContextPathFilter(path));
-        bean.setEnabled(!path.equals(RelaySettings.DEFAULT_CONTEXT_PATH));
         bean.setOrder(Ordered.HIGHEST_PRECEDENCE);
         bean.setAsyncSupported(true);
         return bean;

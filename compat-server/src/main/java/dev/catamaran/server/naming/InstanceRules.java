@@ -19,7 +19,7 @@ public final class InstanceRules {
     private static final int MAX_IP = 128;
     private static final int MAX_STORED_NAME = 512;
     private static final Pattern IP = Pattern.compile("[!-~]+");
-    private static final Pattern CLUSTER = Pattern.compile("[0-9a-zA-Z_-]{1,128}");
+    private static final Pattern CLUSTER = Pattern.compile("[0-9a-zA-Z-]{1,128}");
 
     private static final Pattern V1_NAME = Pattern.compile("[0-9a-zA-Z@.:_-]+");
     private static final Pattern STORED_NAMESPACE = Pattern.compile("[0-9a-zA-Z_.-]+");

@@ -14,8 +14,9 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * Serves the cluster's context path, where it is not {@code /nacos}, by presenting its calls to all
- * later filters and handlers under {@code /nacos}.
+ * Presents a call to all later filters and handlers under its usual path: below {@code /nacos},
+ * whatever the cluster's context path is, and without the trailing slash that Nacos 1.x and 2.x
+ * ignore in a naming route.
  */
 public final class ContextPathFilter implements Filter {
 
@@ -35,12 +36,11 @@ public final class ContextPathFilter implements Filter {
             throws IOException, ServletException {
         HttpServletRequest http = (HttpServletRequest) request;
         String path = http.getServletPath();
-        if (!isBelow(contextPath, path)
-                || (contextPath.isEmpty() && OWN.stream().anyMatch(own -> isBelow(own, path)))) {
+        String mapped = withoutTrailingSlash(belowNacos(path));
+        if (mapped.equals(path)) {
             chain.doFilter(request, response);
             return;
         }
-        String mapped = NACOS + path.substring(contextPath.length());
         String uri =
                 org.springframework.web.util.UriUtils.encodePath(mapped, UTF_8).replace(";", "%3B");
         chain.doFilter(
@@ -56,6 +56,21 @@ public final class ContextPathFilter implements Filter {
                     }
                 },
                 response);
+    }
+
+    private String belowNacos(String path) {
+        boolean stays =
+                contextPath.equals(NACOS)
+                        || !isBelow(contextPath, path)
+                        || (contextPath.isEmpty()
+                                && OWN.stream().anyMatch(own -> isBelow(own, path)));
+        return stays ? path : NACOS + path.substring(contextPath.length());
+    }
+
+    private static String withoutTrailingSlash(String path) {
+        return path.endsWith("/") && path.matches(NACOS + "/v[12]/ns/.+")
+                ? path.substring(0, path.length() - 1)
+                : path;
     }
 
     private static boolean isBelow(String prefix, String path) {

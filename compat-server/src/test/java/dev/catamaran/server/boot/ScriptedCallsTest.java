@@ -70,6 +70,24 @@ class ScriptedCallsTest {
                 .isEqualTo("200 {\"services\":{\"other\":[]},\"count\":0}");
     }
 
+    @Test
+    @Order(1)
+    void aTrailingSlashIsIgnoredAsByNacos() throws Exception {
+        assertThat(member.send("POST", NS + "instance/?" + ORDERS, "")).isEqualTo("200 ok");
+        assertThat(ask("instance/list/?serviceName=orders"))
+                .startsWith("200 ")
+                .contains("10.0.0.1");
+        assertThat(ask("service/names/?expr=order")).contains(NAMES);
+    }
+
+    @Test
+    @Order(1)
+    void aClusterNameThatBothReleasesRefuseIsRefused() throws Exception {
+        assertThat(member.send("POST", NS + "instance?clusterName=zone_a&" + ORDERS, ""))
+                .startsWith("400 ")
+                .contains("zone_a");
+    }
+
     /** A client of 2.x is connected to this member, and to no other. */
     @Test
     @Order(2)
