@@ -15,6 +15,8 @@
   <logger name="org.flywaydb.core.internal.command.DbMigrate" level="OFF"/>
   <!-- logs every SQL error as a warning, also those that the schema verb provokes to test rights -->
   <logger name="org.mariadb.jdbc" level="ERROR"/>
+  <!-- warns on a machine without a usable MAC address, and then takes a random one -->
+  <logger name="io.grpc.netty.shaded.io.netty.util.internal.MacAddressUtil" level="ERROR"/>
   <root level="WARN">
     <appender-ref ref="ERR"/>
   </root>

@@ -11,6 +11,8 @@ public enum Mark {
     BEGAN,
     /** The security notes that the check hands to the first step, one in each line. */
     EXPOSURES,
+    /** The check's other notes, in the same form. */
+    NOTES,
     /** The instances from before the step are saved. */
     BASELINE,
     /** The step may have ordered its phase, or closed the double write. */

@@ -6,6 +6,8 @@ import java.util.List;
 
 /** A platform's means to keep callers away from a server. Thread-safe. */
 public interface TrafficControl {
+    /** Begins a description of something that applications do not notice. */
+    String ROUTINE = "While a server is replaced, ";
 
     /** For a platform that cannot reach into its nodes. */
     TrafficControl NONE = new TrafficControl() {};

@@ -17,6 +17,9 @@ class ReleaseDifferencesTest {
     private static final String TABLE_HEAD =
             "| Calls | Answer, from each release on | At a member |\n|---|---|---|\n";
 
+    private static final String CHANGES_HEAD =
+            "| Finding | From | Effect | What changes | Remedy |\n|---|---|---|---|---|\n";
+
     @Test
     void thePreconditionsNameOnlyWhatAnUpgradeCrosses() {
         assertThat(ReleaseDifferences.preconditions("2.5.2", "3.0.3").toString())
@@ -33,13 +36,50 @@ class ReleaseDifferencesTest {
     void theManualShowsTheTable() throws IOException {
         Path page = Path.of("../docs/reference/release-differences.md");
         String text = Files.readString(page);
-        String expected = text.substring(0, text.indexOf(TABLE_HEAD)) + table();
+        String expected =
+                text.substring(0, text.indexOf(CHANGES_HEAD))
+                        + changes()
+                        + text.substring(
+                                text.indexOf("\n\n", text.indexOf(CHANGES_HEAD)) + 1,
+                                text.indexOf(TABLE_HEAD))
+                        + table();
         if (Boolean.getBoolean("manual.update")) {
             Files.writeString(page, expected);
         }
         assertThat(Files.readString(page))
                 .as("rewrite it with -Dmanual.update=true")
                 .isEqualTo(expected);
+    }
+
+    private static String changes() {
+        StringBuilder table = new StringBuilder(CHANGES_HEAD);
+        for (BehaviorChange change : BehaviorChange.ALL) {
+            String first =
+                    Stream.of("2.0.3", "2.2.3", "2.5.2", "3.1.1")
+                            .filter(
+                                    to ->
+                                            Stream.of("1.4.3", "2.0.3")
+                                                    .anyMatch(
+                                                            from ->
+                                                                    new GeneratedDifferences(
+                                                                                    from, to)
+                                                                            .introduces(change)))
+                            .findFirst()
+                            .orElseThrow(
+                                    () -> new AssertionError("no release has " + change.name()));
+            boolean blocks =
+                    Stream.of(change.calls(), change.instances())
+                            .anyMatch(one -> !one.pattern().equals("(?!)"));
+            table.append(
+                    "| `%s` | %s | %s | %s | %s |\n"
+                            .formatted(
+                                    change.name(),
+                                    first,
+                                    blocks ? "blocks" : "note",
+                                    change.change().replace("*", "\\*"),
+                                    change.remedy()));
+        }
+        return table.toString();
     }
 
     /** One row for all calls that changed alike. */

@@ -8,6 +8,7 @@ import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.tool.live.admin.Order;
 import dev.catamaran.tool.live.admin.OrderResult;
 import dev.catamaran.tool.live.admin.Reason;
+import dev.catamaran.tool.upgrade.callers.LoggedCall;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.impact.Usage;
 import dev.catamaran.tool.upgrade.impact.UsageClient;
@@ -603,6 +604,11 @@ final class SimulatedCluster implements ClusterClient, Platform, PlatformInspect
             @Override
             public boolean requiresLogin(String address) {
                 return true;
+            }
+
+            @Override
+            public List<LoggedCall> countedCalls(String address) {
+                return List.of();
             }
         };
     }

@@ -127,7 +127,7 @@ class TemporarySettingsTest {
         run.upgrade();
         assertThat(String.join("\n", run.output))
                 .containsSubsequence(
-                        "What callers will notice:",
+                        "What applications will notice:",
                         "The driver cannot rely on nacos.core.member.fail-access-cnt=0",
                         "Plan: ");
     }

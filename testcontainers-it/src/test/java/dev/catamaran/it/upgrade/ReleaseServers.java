@@ -21,9 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 
-/**
- * Starts a single server on Derby with logins on, and records its replies to {@link ReleaseCalls}.
- */
+/** Starts single servers on Derby, to compare how releases answer. */
 final class ReleaseServers {
     private ReleaseServers() {}
 
@@ -31,25 +29,62 @@ final class ReleaseServers {
     static Map<String, Map<String, NacosApi.Reply>> record(String release, boolean throughMember)
             throws IOException {
         List<String> addresses = Addresses.free(2);
-        SuppliedServer server = server(release, addresses.get(1));
+        SuppliedServer server = new Logins().requiredBy(server(release, addresses.get(1)));
         try (ServerCluster nacos =
                         ClusterPlan.of(server, 1)
                                 .standalone()
                                 .at(addresses.subList(0, 1))
                                 .prepare();
                 ReleaseCalls calls = new ReleaseCalls(nacos.node(0).api())) {
-            nacos.start();
-            await(release)
-                    .atMost(Duration.ofMinutes(10))
-                    .pollInterval(Duration.ofSeconds(1))
-                    .failFast("the server has ended", () -> !nacos.node(0).isAlive())
-                    .ignoreExceptions()
-                    .until(
-                            () -> nacos.node(0).api().get("/v1/ns/operator/switches", Map.of()),
-                            NacosApi.Reply::isOk);
+            start(nacos, release);
             calls.seed();
             return throughMember ? recordMember(server, addresses) : calls.record(!server.isOf1x());
         }
+    }
+
+    /** A server without authentication, set up as the driver leaves it. */
+    static ServerCluster startOpen(String release) throws IOException {
+        List<String> addresses = Addresses.free(2);
+        SuppliedServer server =
+                server(release, addresses.get(1))
+                        .heap(1500)
+                        .setting("nacos.core.param.check.enabled", "false")
+                        .setting("nacos.core.auth.admin.enabled", "false")
+                        .setting("nacos.core.auth.console.enabled", "false");
+        if (release.startsWith("3.")) {
+            // 3.x does not start without a token secret and a server identity
+            server = new Logins().requiredBy(server);
+        }
+        ServerCluster nacos =
+                ClusterPlan.of(server.setting("nacos.core.auth.enabled", "false"), 1)
+                        .standalone()
+                        .at(addresses.subList(0, 1))
+                        .prepare();
+        start(nacos, release);
+        return nacos;
+    }
+
+    /** A member without authentication that relays configs to the server at this address. */
+    static ServerCluster startOpenMember(String upstream) throws IOException {
+        CatamaranServer kind =
+                OurCluster.kind()
+                        .setting("catamaran.config.upstream", "http://" + upstream + "/nacos");
+        ServerCluster member = ClusterPlan.of(kind, 1).prepare();
+        member.start();
+        member.awaitUp();
+        return member;
+    }
+
+    private static void start(ServerCluster nacos, String release) throws IOException {
+        nacos.start();
+        await(release)
+                .atMost(Duration.ofMinutes(10))
+                .pollInterval(Duration.ofSeconds(1))
+                .failFast("the server has ended", () -> !nacos.node(0).isAlive())
+                .ignoreExceptions()
+                .until(
+                        () -> nacos.node(0).api().get("/v1/ns/operator/switches", Map.of()),
+                        NacosApi.Reply::isOk);
     }
 
     private static Map<String, Map<String, NacosApi.Reply>> recordMember(
@@ -100,6 +135,6 @@ final class ReleaseServers {
                         "true",
                         "nacos.core.api.compatibility.console.enabled",
                         "true");
-        return new Logins().requiredBy(new SuppliedServer(nacos, settings));
+        return new SuppliedServer(nacos, settings);
     }
 }

@@ -4,6 +4,7 @@ import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.driver.UpgradeCheck;
 import dev.catamaran.tool.upgrade.kubernetes.JobLauncher;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
+import dev.catamaran.tool.upgrade.plan.CheckText;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import java.io.IOException;
 import java.util.List;
@@ -12,6 +13,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** Finds what would stop an upgrade, before it begins. */
@@ -38,6 +40,11 @@ final class UpgradeCheckCommand implements Callable<Integer> {
 
     @Mixin private UpgradeOptions options;
 
+    @Option(
+            names = "--verbose",
+            description = "Also print the routine notes, such as the clients and renamed settings.")
+    private boolean verbose;
+
     @Override
     public Integer call() throws IOException, InterruptedException {
         try (UpgradeOptions.Session session = options.open(spec)) {
@@ -53,8 +60,10 @@ final class UpgradeCheckCommand implements Callable<Integer> {
                             programs.isEmpty()
                                     ? due.platformForCheck()
                                     : (name, address, step) -> {});
+            CheckResult result = CheckResult.of(programs).and(check.run(options.accepted()));
+            List<String> notes = result.notes();
             return session.printer()
-                    .check(CheckResult.of(programs).and(check.run(options.accepted())));
+                    .check(result, verbose ? notes : CheckText.withoutRoutine(notes));
         } catch (StepFailedException e) {
             throw new IOException(e.getMessage(), e);
         }
@@ -63,9 +72,13 @@ final class UpgradeCheckCommand implements Callable<Integer> {
     private int checkInJob(UpgradeOptions.Session session)
             throws IOException, InterruptedException {
         try {
-            return session.printer().relay(options.launch(session, List.of("upgrade", "check")));
+            List<String> verb =
+                    verbose
+                            ? List.of("upgrade", "check", "--verbose")
+                            : List.of("upgrade", "check");
+            return session.printer().relay(options.launch(session, verb));
         } catch (StepFailedException.Refused refusal) {
-            return session.printer().check(CheckResult.of(refusal.findings()));
+            return session.printer().check(CheckResult.of(refusal.findings()), List.of());
         }
     }
 }

@@ -82,18 +82,23 @@ record UpgradePrinter(CommandSpec verb, boolean json) {
         return Refusals.print(why, verb);
     }
 
-    int check(CheckResult result) {
+    /** Prints the check with these of its notes. JSON has them all. */
+    int check(CheckResult result, List<String> shown) {
         List<String> lines = new ArrayList<>();
         int found = result.findings().size();
         if (found > 0) {
             lines.add("What blocks the upgrade:");
             lines.addAll(CheckText.findings(result.findings()));
         }
-        lines.addAll(CheckText.notes(result.notes()));
+        lines.addAll(CheckText.notes(shown));
+        int hidden = result.notes().size() - shown.size();
         lines.add(
-                found == 0
-                        ? "Nothing stands in the way of the upgrade."
-                        : "Findings: " + found + ". No server was changed.");
+                (found == 0
+                                ? "Nothing stands in the way of the upgrade."
+                                : "Findings: " + found + ". No server was changed.")
+                        + (hidden == 0
+                                ? ""
+                                : " Add --verbose for the routine notes (%d).".formatted(hidden)));
         print(result, lines);
         return found == 0 ? ExitCodes.DONE : ExitCodes.REFUSED;
     }

@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -22,7 +23,7 @@ import java.util.stream.Stream;
 /**
  * The recent calls in the servers' access logs, without those of peers, browsers and Catamaran.
  *
- * @param gaps for each node whose log tells little or nothing, the reason
+ * @param gaps why some nodes' logs tell little or nothing, and the remedy
  */
 public record AccessLog(List<LoggedCall> calls, List<String> gaps) {
     public static final AccessLog NONE = new AccessLog(List.of(), List.of());
@@ -53,7 +54,16 @@ public record AccessLog(List<LoggedCall> calls, List<String> gaps) {
         log.accept(
                 "  read the access logs in %d ms: %d calls kept"
                         .formatted(clockMs.getAsLong() - beganMs, calls.size()));
-        return new AccessLog(calls, logs.stream().flatMap(one -> one.gaps.stream()).toList());
+        Map<String, List<String>> nodesByGap = new LinkedHashMap<>();
+        for (int i = 0; i < nodes.size(); i++) {
+            for (String gap : logs.get(i).gaps) {
+                nodesByGap.computeIfAbsent(gap, first -> new ArrayList<>()).add(nodes.get(i));
+            }
+        }
+        List<String> gaps = new ArrayList<>();
+        nodesByGap.forEach(
+                (gap, at) -> gaps.add("at %s, %s".formatted(String.join(", ", at), gap)));
+        return new AccessLog(calls, gaps);
     }
 
     private static AccessLog readNode(String node, Source source, Instant oldest)
@@ -62,7 +72,7 @@ public record AccessLog(List<LoggedCall> calls, List<String> gaps) {
         try {
             lines = source.reduce(node).lines().toList();
         } catch (IOException e) {
-            String gap = "the access log of " + node + " cannot be read: " + e.getMessage();
+            String gap = "the access log cannot be read (" + e.getMessage() + ")";
             return new AccessLog(List.of(), List.of(gap));
         }
         List<LoggedCall> calls =
@@ -70,20 +80,34 @@ public record AccessLog(List<LoggedCall> calls, List<String> gaps) {
                         .flatMap(AccessLog::parseCall)
                         .filter(call -> call.lastSeen().filter(oldest::isAfter).isEmpty())
                         .toList();
-        String end = lines.stream().filter(line -> line.startsWith("end\t")).findFirst().orElse("");
-        return new AccessLog(calls, gap(node, end).stream().toList());
+        String end =
+                lines.stream()
+                        .filter(line -> line.matches("(end|none)\t.*"))
+                        .findFirst()
+                        .orElse("");
+        return new AccessLog(calls, gap(end).stream().toList());
     }
 
-    private static Optional<String> gap(String node, String end) {
-        if (end.isEmpty()) {
-            return Optional.of("no access log was found at " + node);
+    /** Why a node's log tells little or nothing, and how to change that. */
+    private static Optional<String> gap(String end) {
+        String pattern = " (set server.tomcat.accesslog.pattern to %h %t \"%r\" %s %{User-Agent}i)";
+        if (end.equals("none\tcontainer")) {
+            return Optional.of(
+                    "the container writes no access log (set TOMCAT_ACCESSLOG_ENABLED=true)");
+        } else if (end.equals("none\troot")) {
+            return Optional.of(
+                    "the server has no access log open, and was started in /, where it may be"
+                        + " unable to create one (set server.tomcat.basedir to a writable folder)");
+        } else if (!end.startsWith("end")) {
+            return Optional.of(
+                    "no access log was found (set server.tomcat.accesslog.enabled=true)");
+        } else if (end.startsWith("end\t0\t")) {
+            return Optional.of("the access log is empty or has an unknown pattern" + pattern);
         }
-        if (end.startsWith("end\t0\t")) {
-            return Optional.of("the access log of " + node + " is empty or has an unknown pattern");
-        }
-        String gap =
-                "the access log of " + node + " has no user agents, so only the SDKs' routes count";
-        return end.endsWith("\t0") ? Optional.of(gap) : Optional.empty();
+        return Optional.of(
+                        "the access log has no user agents, so only the SDKs' routes count"
+                                + pattern)
+                .filter(gap -> end.endsWith("\t0"));
     }
 
     /** Skips any other line, such as a login banner. */
@@ -124,12 +148,11 @@ public record AccessLog(List<LoggedCall> calls, List<String> gaps) {
 
     /** One note for all gaps, or none. */
     public List<String> notes() {
+        String note =
+                "The check cannot see all scripts and other HTTP callers: %s. A changed setting"
+                        + " needs a restart.";
         return gaps.isEmpty()
                 ? List.of()
-                : List.of(
-                        "Callers: scripts and other HTTP callers may be missed, because "
-                                + String.join("; ", gaps)
-                                + ". The check needs server.tomcat.accesslog.enabled=true, and a"
-                                + " pattern with %h %t \"%r\" %s %{User-Agent}i.");
+                : List.of("Callers: " + note.formatted(String.join("; ", gaps)));
     }
 }

@@ -6,13 +6,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
  * A distinct request of one caller in an access log. It holds no secret.
  *
  * @param path the route below the context path
- * @param parameters the decoded URL parameters that name the namespace, and for a GET what is read
+ * @param parameters the decoded URL parameters that name what is read or written, without contents
  * @param userAgent the product and its version; empty if unknown
  * @param lastSeen when any caller with this user agent last sent the request
  * @param count how often those callers sent it, in the part of the log that was read
@@ -35,6 +36,22 @@ public record LoggedCall(
                 .findFirst()
                 .map(parameters::get)
                 .orElse("");
+    }
+
+    /** The service's name without its group; empty if the URL names none. */
+    public String service() {
+        return parameters.getOrDefault("serviceName", "").replaceFirst(".*@@", "");
+    }
+
+    /** Whether the server did what was asked. An absent config is an ordinary answer. */
+    public boolean wasServed() {
+        return status < 400 || (status == 404 && path.matches(".*/cs/configs?"));
+    }
+
+    /** Such as {@code PUT /path {enabled=false, serviceName=shop} 200 curl/8.1}. */
+    public String text() {
+        return "%s %s %s %d %s"
+                .formatted(method, path, new TreeMap<>(parameters), status, userAgent);
     }
 
     /** Such as {@code 10.0.0.5 (curl/8.1), last seen 2025-01-02T15:00:00Z}. */

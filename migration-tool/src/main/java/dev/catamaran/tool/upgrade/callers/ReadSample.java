@@ -24,7 +24,7 @@ public record ReadSample(List<Read> reads) {
     public static ReadSample of(List<LoggedCall> calls) {
         Map<ReadRequest, List<LoggedCall>> callers =
                 calls.stream()
-                        .filter(call -> call.method().equals("GET"))
+                        .filter(call -> call.method().equals("GET") && call.wasServed())
                         .collect(groupingBy(one -> new ReadRequest(one.path(), one.parameters())));
         Map<List<Object>, Integer> taken = new HashMap<>();
         Map<Integer, List<Read>> rounds = new TreeMap<>();

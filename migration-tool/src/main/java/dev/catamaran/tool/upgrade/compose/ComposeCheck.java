@@ -14,6 +14,7 @@ import dev.catamaran.tool.upgrade.file.Compose;
 import dev.catamaran.tool.upgrade.file.Node;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
 import dev.catamaran.tool.upgrade.node.PortProbe;
+import dev.catamaran.tool.upgrade.plan.CheckResult;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -101,8 +102,9 @@ final class ComposeCheck extends EngineCheck {
         ports(member, service);
         if (!model.keepsData(service)) {
             notes.add(
-                    "%s: its Compose file keeps no data, so the records move to the volume %s."
-                            .formatted(address, model.dataVolume(service)));
+                    CheckResult.DEPLOYMENT
+                            + "%s: its Compose file keeps no data, so the records move to the volume %s."
+                                    .formatted(address, model.dataVolume(service)));
         }
         readSettings(member, engine, container);
     }

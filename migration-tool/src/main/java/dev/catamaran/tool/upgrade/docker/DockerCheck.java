@@ -13,6 +13,7 @@ import dev.catamaran.tool.upgrade.container.RaftIdentity;
 import dev.catamaran.tool.upgrade.container.SavedFiles;
 import dev.catamaran.tool.upgrade.file.Node;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
+import dev.catamaran.tool.upgrade.plan.CheckResult;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import dev.catamaran.tool.upgrade.platform.Resources;
 import dev.catamaran.tool.upgrade.process.CommandProcess.Output;
@@ -250,8 +251,9 @@ final class DockerCheck extends EngineCheck {
             if (!container.mountPoints().contains(EnginePlatform.DATA)) {
                 volume = "%s-data-%.8s".formatted(container.name(), container.id());
                 notes.add(
-                        "%s: its container keeps no data, so the records move to the volume %s."
-                                .formatted(address, volume));
+                        CheckResult.DEPLOYMENT
+                                + "%s: its container keeps no data, so the records move to the volume %s."
+                                        .formatted(address, volume));
             }
             new SavedContainer(
                             container.id(),

@@ -70,7 +70,7 @@ public record Admission(
             return resumed.get();
         }
         CheckResult result = new UpgradeCheck(observer, platform).run(accepted);
-        CheckText.notes(result.notes()).forEach(observer.log());
+        CheckText.notes(CheckText.withoutRoutine(result.notes())).forEach(observer.log());
         if (!result.findings().isEmpty()) {
             throw StepFailedException.of("the upgrade cannot begin", result.findings());
         }
@@ -87,15 +87,19 @@ public record Admission(
         new RunPlan(observer.file(), steps, false)
                 .lines(cluster, result.target())
                 .forEach(observer.log());
-        String exposures =
+        Map<Boolean, String> notes =
                 result.notes().stream()
-                        .filter(note -> note.contains(SecurityNotes.PREFIX))
-                        .collect(Collectors.joining("\n"));
+                        .map(note -> note.replace('\n', ' '))
+                        .collect(
+                                Collectors.partitioningBy(
+                                        note -> note.contains(SecurityNotes.PREFIX),
+                                        Collectors.joining("\n")));
         return JobProgress.of(false, steps, paused())
                 .withReleases(
                         cluster.oldestRelease().map(MemberVersion::text).orElse(""),
                         result.target())
-                .with(Mark.EXPOSURES, exposures);
+                .with(Mark.EXPOSURES, notes.getOrDefault(true, ""))
+                .with(Mark.NOTES, notes.getOrDefault(false, ""));
     }
 
     private RunPlan plan(JobProgress progress) {

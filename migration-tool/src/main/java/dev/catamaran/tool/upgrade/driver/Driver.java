@@ -459,6 +459,9 @@ public final class Driver {
         job.mark(Mark.EXPOSURES).stream()
                 .flatMap(String::lines)
                 .forEach(note -> timeline.record(Event.Kind.EXPOSURE, note));
+        job.mark(Mark.NOTES).stream()
+                .flatMap(String::lines)
+                .forEach(note -> timeline.record(Event.Kind.NOTE, note));
         // a restart needs nothing installed on the nodes
         if (!job.progress().restarts()) {
             job.onceAtEveryNode(CommandName.CHECK_NODE);

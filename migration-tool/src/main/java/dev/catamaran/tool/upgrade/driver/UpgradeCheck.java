@@ -1,11 +1,13 @@
 package dev.catamaran.tool.upgrade.driver;
 
+import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.tool.companion.SecurityNotes;
 import dev.catamaran.tool.release.ReleaseDifferences;
 import dev.catamaran.tool.upgrade.Observer;
 import dev.catamaran.tool.upgrade.Platform;
 import dev.catamaran.tool.upgrade.PlatformInspector;
 import dev.catamaran.tool.upgrade.StepFailedException;
+import dev.catamaran.tool.upgrade.TrafficControl;
 import dev.catamaran.tool.upgrade.callers.AccessLog;
 import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.impact.ImpactCheck;
@@ -116,7 +118,8 @@ public record UpgradeCheck(Observer observer, Platform platform) {
         if (healthy) {
             ImpactCheck impact = new ImpactCheck(observer.cluster().usage(), cluster, accepted);
             List<Client> clients = result.clients();
-            result = result.and(impact.run(targets, store.items(), clients, accessLog.calls()));
+            List<InstanceRecord> live = inventory.stream().flatMap(Inventory::instances).toList();
+            result = result.and(impact.run(targets, store.items(), clients, live, accessLog));
         }
         if (staged) {
             return result;
@@ -145,7 +148,13 @@ public record UpgradeCheck(Observer observer, Platform platform) {
     }
 
     private static List<String> forCallers(List<String> notes) {
-        return notes.stream().map(CheckResult.CALLERS::concat).toList();
+        return notes.stream()
+                .map(
+                        note ->
+                                note.startsWith(TrafficControl.ROUTINE)
+                                        ? note
+                                        : CheckResult.CALLERS + note)
+                .toList();
     }
 
     /**
@@ -182,7 +191,8 @@ public record UpgradeCheck(Observer observer, Platform platform) {
                     : List.of();
         } catch (IOException e) {
             return List.of(
-                    "Whether the user nacos has the default password is unknown: "
+                    SecurityNotes.PREFIX
+                            + "whether the user nacos has the default password is unknown: "
                             + e.getMessage());
         }
     }
@@ -194,7 +204,11 @@ public record UpgradeCheck(Observer observer, Platform platform) {
                     Client.describe(clients).stream().map("Clients: "::concat).toList();
             return new CheckResult(List.of(), notes, clients, List.of(), false, Map.of());
         } catch (IOException e) {
-            return CheckResult.ofNotes(List.of("The clients cannot be listed: " + e.getMessage()));
+            return CheckResult.ofNotes(
+                    List.of(
+                            CheckResult.CALLERS
+                                    + "The clients cannot be listed: "
+                                    + e.getMessage()));
         }
     }
 

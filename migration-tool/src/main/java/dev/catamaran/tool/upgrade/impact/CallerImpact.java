@@ -1,6 +1,8 @@
 package dev.catamaran.tool.upgrade.impact;
 
 import dev.catamaran.tool.live.nacos.replay.PublicRoutes;
+import dev.catamaran.tool.release.BehaviorChange;
+import dev.catamaran.tool.release.GeneratedDifferences;
 import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.release.ReleaseDifferences;
 import dev.catamaran.tool.upgrade.callers.LoggedCall;
@@ -42,9 +44,10 @@ public final class CallerImpact {
                 findings.add(new Finding("", "calls-until", evidence, remedy));
             }
         }
-        List<LoggedCall> open =
-                all.calls().stream().filter(call -> !isBeforeCutoff(call, accepted)).toList();
-        Usage usage = new Usage(all.content(), open, all.listeners(), all.authEnabled());
+        Usage open = all.withCalls(call -> !isBeforeCutoff(call, accepted));
+        CheckResult behaviors = behaviors(running, targets, open);
+        findings.addAll(behaviors.findings());
+        Usage usage = open.withCalls(LoggedCall::wasServed);
         if (targets.stream().allMatch(ReleaseDifferences.MEMBER::equals)) {
             notes.add(
                     "The target's release is unknown, so the callers were not checked against it."
@@ -75,8 +78,61 @@ public final class CallerImpact {
                 .filter(isAccepted)
                 .forEach(one -> notes.add("You have accepted that " + one.evidence() + "."));
         return new CheckResult(
-                findings.stream().filter(isAccepted.negate()).distinct().toList(),
-                notes.stream().distinct().map(note -> CheckResult.CALLERS + note).toList());
+                        findings.stream().filter(isAccepted.negate()).distinct().toList(),
+                        behaviors.notes())
+                .withNotes(notes.stream().map(CheckResult.CALLERS::concat).toList());
+    }
+
+    /** Judges each changed behaviour once, for the first target that introduces it. */
+    private static CheckResult behaviors(
+            Collection<String> running, List<String> targets, Usage usage) {
+        List<GeneratedDifferences> upgrades =
+                targets.stream()
+                        .filter(to -> !to.equals(ReleaseDifferences.MEMBER))
+                        .flatMap(
+                                to ->
+                                        running.stream()
+                                                .map(from -> new GeneratedDifferences(from, to)))
+                        .toList();
+        CheckResult result = CheckResult.NOTHING;
+        List<String> unseen = new ArrayList<>();
+        for (BehaviorChange change : BehaviorChange.ALL) {
+            Optional<GeneratedDifferences> first =
+                    upgrades.stream().filter(one -> one.introduces(change)).findFirst();
+            if (first.isPresent()) {
+                BehaviorImpact impact = new BehaviorImpact(change, first.get().to(), usage);
+                result = result.and(impact.judge());
+                if (change.needsAccessLog()) {
+                    unseen.add(impact.sentence() + ".");
+                }
+            }
+        }
+        if (!usage.missesCallers()) {
+            return result;
+        }
+        List<String> removed =
+                upgrades.stream()
+                        .flatMap(one -> one.removedRoutes().stream())
+                        .filter(route -> !PublicRoutes.isForPeers(route))
+                        .distinct()
+                        .toList();
+        if (!removed.isEmpty()) {
+            unseen.add(
+                    "%d HTTP routes are no longer served. upgrade check --verbose lists them."
+                            .formatted(removed.size()));
+            result =
+                    result.withNotes(
+                            List.of(
+                                    "These routes are no longer served: "
+                                            + String.join(", ", removed)));
+        }
+        String note =
+                "Make sure that none of these changes hurts a caller that the check cannot see:\n";
+        return unseen.isEmpty()
+                ? result
+                : CheckResult.ofNotes(
+                                List.of(CheckResult.CALLERS + note + String.join("\n", unseen)))
+                        .and(result);
     }
 
     /** Whether a different answer to this call is already accepted, or is judged here alone. */
@@ -85,7 +141,7 @@ public final class CallerImpact {
         return isBeforeCutoff(call, accepted)
                 || PublicRoutes.isHealthCheck(route)
                 || (accepted.contains(RouteImpact.REMOVED)
-                        && ReleaseDifferences.probes().contains(ReleaseDifferences.ROUTE + route))
+                        && GeneratedDifferences.isEverRemoved(route))
                 || (accepted.contains(NamespaceImpact.CHANGED)
                         && NamespaceImpact.ALIASES.contains(call.namespace()));
     }

@@ -1,6 +1,8 @@
 package dev.catamaran.tool.upgrade.impact;
 
+import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.tool.model.config.ContentKey;
+import dev.catamaran.tool.upgrade.callers.AccessLog;
 import dev.catamaran.tool.upgrade.callers.LoggedCall;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
 import dev.catamaran.tool.upgrade.plan.Client;
@@ -21,7 +23,8 @@ public record ImpactCheck(UsageClient servers, ClusterState cluster, Set<String>
             List<String> targets,
             Map<ContentKey, String> content,
             List<Client> clients,
-            List<LoggedCall> calls) {
+            List<InstanceRecord> instances,
+            AccessLog log) {
         List<NodeState> nacos =
                 cluster.nodes().stream().filter(node -> node.release().isPresent()).toList();
         if (nacos.isEmpty()) {
@@ -48,7 +51,27 @@ public record ImpactCheck(UsageClient servers, ClusterState cluster, Set<String>
                                     .formatted(MAX_CLIENTS));
         }
         List<String> running = nacos.stream().map(NodeState::version).distinct().toList();
-        Usage usage = new Usage(content, calls, listeners, authEnabled);
+        boolean missesCallers = !log.gaps().isEmpty();
+        List<LoggedCall> counted = new ArrayList<>();
+        for (NodeState node : missesCallers ? nacos : List.<NodeState>of()) {
+            try {
+                counted.addAll(servers.countedCalls(node.address()));
+            } catch (IOException e) {
+                gaps.add(
+                        "The counters of %s cannot be read: %s"
+                                .formatted(node.address(), e.getMessage()));
+            }
+        }
+        Usage usage =
+                new Usage(
+                        content,
+                        log.calls(),
+                        listeners,
+                        authEnabled,
+                        instances,
+                        clients,
+                        counted,
+                        missesCallers);
         return CallerImpact.assess(running, targets, usage, accepted).withNotes(gaps);
     }
 }

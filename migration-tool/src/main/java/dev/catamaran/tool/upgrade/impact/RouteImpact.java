@@ -4,20 +4,27 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
 import dev.catamaran.tool.live.nacos.replay.PublicRoutes;
+import dev.catamaran.tool.release.GeneratedDifferences;
 import dev.catamaran.tool.release.ReleaseDifferences;
 import dev.catamaran.tool.upgrade.callers.LoggedCall;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
-/** Finds logged calls of routes that the target has removed or protects more strictly. */
+/** Finds calls of routes that the target has removed, answers with other fields, or protects. */
 record RouteImpact(String from, String to, Usage usage) {
     static final String REMOVED = "route-removed";
 
     /** A load balancer polls a health route; a person or a start script gets a few answers. */
     private static final int POLLING_CALLS = 10;
+
+    /** These read only fields that every release has. */
+    private static final String TOLERANT_AGENTS = "Nacos-Java-Client.*";
 
     /** Who may call a route, from the least strict. */
     private static final List<String> ACCESS = List.of("anyone", "user", "admin");
@@ -28,7 +35,12 @@ record RouteImpact(String from, String to, Usage usage) {
             String route = CallerImpact.route(calls.get(0));
             if (isRemoved(route) && blocks(route, calls)) {
                 String evidence = describe("does not serve", route, calls);
-                String remedy = "have these callers use " + PublicRoutes.replacement(route, to);
+                String remedy =
+                        PublicRoutes.replacement(route, to)
+                                .map("have these callers use "::concat)
+                                .orElse(
+                                        "stop these calls, or give the target the plugin that"
+                                                + " serves them");
                 findings.add(CallerImpact.finding(REMOVED, evidence, remedy, calls));
             }
         }
@@ -48,8 +60,66 @@ record RouteImpact(String from, String to, Usage usage) {
                 String login = ACCESS.get(after).equals("admin") ? "an admin's login" : "a login";
                 notes.add(describe("requires " + login + " for", route, calls) + ".");
             }
+            if (!to.equals(ReleaseDifferences.MEMBER) && !isRemoved(route)) {
+                changedFields(route, calls).ifPresent(notes::add);
+            }
+        }
+        if (!to.equals(ReleaseDifferences.MEMBER)) {
+            note(
+                            "The check cannot tell whether Nacos %s serves %s, which %s.",
+                            usage.calls(), this::isUnknown)
+                    .ifPresent(notes::add);
+            note(
+                            "Nacos %s does not serve %s, which %s.",
+                            usage.counted(), this::isRemovedWithAnyParameters)
+                    .ifPresent(notes::add);
         }
         return notes;
+    }
+
+    /** No log shows which fields a caller reads, so a changed field is only a note. */
+    private Optional<String> changedFields(String route, List<LoggedCall> calls) {
+        List<String> fields = new GeneratedDifferences(from, to).changedFields(route);
+        List<LoggedCall> readers =
+                calls.stream().filter(call -> !call.userAgent().matches(TOLERANT_AGENTS)).toList();
+        String change =
+                "drops or changes the fields %s in the answer of"
+                        .formatted(String.join(", ", fields));
+        return fields.isEmpty() || readers.isEmpty()
+                ? Optional.empty()
+                : Optional.of(describe(change, route, readers) + ".");
+    }
+
+    /** One note for all the routes of these calls that have the property. */
+    private Optional<String> note(String format, List<LoggedCall> all, Predicate<String> property) {
+        Map<String, List<LoggedCall>> byRoute =
+                all.stream()
+                        .filter(LoggedCall::wasServed)
+                        .collect(groupingBy(CallerImpact::route, TreeMap::new, toList()));
+        byRoute.keySet().removeIf(property.negate());
+        List<LoggedCall> calls = byRoute.values().stream().flatMap(List::stream).toList();
+        String callers =
+                (byRoute.size() == 1 ? "is" : "are")
+                        + " called by "
+                        + LoggedCall.describeCallers(calls);
+        return calls.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        String.format(format, to, String.join(", ", byRoute.keySet()), callers));
+    }
+
+    /** The gate compares the route for Prometheus after each replacement. */
+    private boolean isUnknown(String route) {
+        return new GeneratedDifferences(from, to).route(route) == GeneratedDifferences.Route.UNKNOWN
+                && !isRemoved(route)
+                && !route.equals("GET /actuator/prometheus");
+    }
+
+    /** A counter does not show the parameters that select a handler, and counts peers too. */
+    private boolean isRemovedWithAnyParameters(String route) {
+        return isRemoved(route)
+                && isRemoved(route + "?search=accurate")
+                && !PublicRoutes.isForPeers(route);
     }
 
     private int access(String route, String release) {
@@ -57,7 +127,11 @@ record RouteImpact(String from, String to, Usage usage) {
     }
 
     private boolean isRemoved(String route) {
-        return ReleaseDifferences.isRemoved(ReleaseDifferences.ROUTE + route, from, to);
+        // a release can also keep the mapping of a route that always fails
+        return ReleaseDifferences.isRemoved(ReleaseDifferences.ROUTE + route, from, to)
+                || (!to.equals(ReleaseDifferences.MEMBER)
+                        && new GeneratedDifferences(from, to).route(route)
+                                == GeneratedDifferences.Route.REMOVED);
     }
 
     private boolean blocks(String route, List<LoggedCall> calls) {

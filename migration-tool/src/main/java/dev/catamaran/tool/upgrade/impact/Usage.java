@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade.impact;
 
+import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.tool.model.config.ConfigKey;
 import dev.catamaran.tool.model.config.ContentKey;
 import dev.catamaran.tool.upgrade.callers.LoggedCall;
@@ -7,6 +8,7 @@ import dev.catamaran.tool.upgrade.plan.Client;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -14,14 +16,26 @@ import java.util.stream.Stream;
  *
  * @param content the stored configs with their MD5s, and the roles and permissions
  * @param authEnabled whether the servers enforce permissions
+ * @param counted the calls that the servers have counted, if an access log is lacking
+ * @param missesCallers whether an access log is lacking
  */
 public record Usage(
         Map<ContentKey, String> content,
         List<LoggedCall> calls,
         List<Listener> listeners,
-        boolean authEnabled) {
+        boolean authEnabled,
+        List<InstanceRecord> instances,
+        List<Client> clients,
+        List<LoggedCall> counted,
+        boolean missesCallers) {
     /** A client that listens to a config, with the namespace as the client spells it. */
     public record Listener(Client client, ConfigKey config) {}
+
+    Usage withCalls(Predicate<LoggedCall> kept) {
+        List<LoggedCall> some = calls.stream().filter(kept).toList();
+        return new Usage(
+                content, some, listeners, authEnabled, instances, clients, counted, missesCallers);
+    }
 
     /** The identifying fields of each stored row of this type. */
     Stream<List<String>> rows(ContentKey.Type type) {

@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade.impact;
 
+import dev.catamaran.tool.upgrade.callers.LoggedCall;
 import dev.catamaran.tool.upgrade.plan.Client;
 import java.io.IOException;
 import java.util.List;
@@ -10,4 +11,7 @@ public interface UsageClient {
     List<Usage.Listener> listeners(String address, List<Client> clients) throws IOException;
 
     boolean requiresLogin(String address) throws IOException;
+
+    /** The calls that a server has counted since its start; none if it does not expose that. */
+    List<LoggedCall> countedCalls(String address) throws IOException;
 }

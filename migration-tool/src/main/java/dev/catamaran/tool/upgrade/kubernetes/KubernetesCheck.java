@@ -102,9 +102,10 @@ final class KubernetesCheck {
                             + " leader.");
         } else if (!workload.keepsData() && staged) {
             notes.add(
-                    "No claim keeps the servers' data. The driver carries it from pod to pod, and"
-                            + " Nacos 2.x gets an emptyDir: as before, the records are lost if all"
-                            + " pods are deleted together.");
+                    CheckResult.DEPLOYMENT
+                            + "No claim keeps the servers' data. The driver carries it from pod to"
+                            + " pod, and Nacos 2.x gets an emptyDir: as before, the records are"
+                            + " lost if all pods are deleted together.");
         }
         // a faulty reading must not replace the one that the members were started from
         boolean sound = ContainerSettings.areSound(settings.values());

@@ -98,9 +98,12 @@ final class NextPodsCheck {
         if (workload.isSingleServer() && !workload.keepsData()) {
             workload = WorkloadEdits.withClaim(workload, templates().names().data());
             notes.add(
-                    "No claim keeps the server's data, so it moves to the new claim %s."
-                            .formatted(templates().names().data()));
-            FinalFiles.chartWarning(workload).ifPresent(notes::add);
+                    CheckResult.DEPLOYMENT
+                            + "No claim keeps the server's data, so it moves to the new claim %s."
+                                    .formatted(templates().names().data()));
+            FinalFiles.chartWarning(workload)
+                    .map(CheckResult.DEPLOYMENT::concat)
+                    .ifPresent(notes::add);
         } else if (workload.mountAt(Workload.DATA)
                 .filter(mount -> workload.volume(mount).has("hostPath"))
                 .isPresent()) {
@@ -113,8 +116,9 @@ final class NextPodsCheck {
             }
             workload = WorkloadEdits.onNodes(workload, machines);
             notes.add(
-                    "The data is in a folder of the node, so the pods are kept on %s. It is still lost with its node."
-                            .formatted(machines));
+                    CheckResult.DEPLOYMENT
+                            + "The data is in a folder of the node, so the pods are kept on %s. It is still lost with its node."
+                                    .formatted(machines));
         }
     }
 
@@ -142,8 +146,9 @@ final class NextPodsCheck {
                             .anyMatch(WorkloadEdits::pullsAlways)) {
                 workload = WorkloadEdits.withLocalImages(workload, machines);
                 notes.add(
-                        "An image cannot be pulled, so the pods get imagePullPolicy IfNotPresent"
-                                + " and prefer their present nodes.");
+                        CheckResult.DEPLOYMENT
+                                + "An image cannot be pulled, so the pods get imagePullPolicy"
+                                + " IfNotPresent and prefer their present nodes.");
                 return images(old);
             }
             String evidence = "the images cannot be tried: " + why;
@@ -242,8 +247,9 @@ final class NextPodsCheck {
                         .toList();
         if (!replaced.isEmpty()) {
             notes.add(
-                    "The target needs other values for %s. From then on, change them in the Secret that the driver adds."
-                            .formatted(replaced));
+                    CheckResult.DEPLOYMENT
+                            + "The target needs other values for %s. From then on, change them in the Secret that the driver adds."
+                                    .formatted(replaced));
         }
     }
 

@@ -131,8 +131,9 @@ final class ServiceEndpoints implements TrafficControl {
             return names.isEmpty()
                     ? List.of(others)
                     : List.of(
-                            "While a server is replaced, the Services %s also select the label %s, which only the other pods have."
-                                    .formatted(names, LABEL),
+                            ROUTINE
+                                    + "the Services %s also select the label %s, which only the other pods have."
+                                            .formatted(names, LABEL),
                             others);
         } catch (IOException e) {
             return List.of("The Services cannot be read: " + e.getMessage());

@@ -2,6 +2,10 @@ package dev.catamaran.tool.upgrade.live;
 
 import dev.catamaran.tool.live.Parallel;
 import dev.catamaran.tool.live.nacos.Catalog;
+import dev.catamaran.tool.live.nacos.ServerApi;
+import dev.catamaran.tool.live.nacos.ServerReply;
+import dev.catamaran.tool.upgrade.callers.LoggedCall;
+import dev.catamaran.tool.upgrade.callers.RouteCounters;
 import dev.catamaran.tool.upgrade.impact.Usage;
 import dev.catamaran.tool.upgrade.impact.UsageClient;
 import dev.catamaran.tool.upgrade.plan.Client;
@@ -11,7 +15,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** Reads listeners and the login switch from running servers. */
+/** Reads listeners, counters and the login switch from running servers. */
 record HttpUsageClient(Function<String, NodeReader> nodes) implements UsageClient {
     private static final int PARALLEL = 8;
 
@@ -43,5 +47,11 @@ record HttpUsageClient(Function<String, NodeReader> nodes) implements UsageClien
     @Override
     public boolean requiresLogin(String address) throws IOException {
         return !nodes.apply(address).anonymous().probe(Catalog.cheapRead()).isOk();
+    }
+
+    @Override
+    public List<LoggedCall> countedCalls(String address) throws IOException {
+        ServerReply metrics = new ServerApi(nodes.apply(address).anonymous()::probe).prometheus();
+        return metrics.isOk() ? RouteCounters.parse(metrics.text()) : List.of();
     }
 }

@@ -7,10 +7,12 @@ import dev.catamaran.tool.live.nacos.LiveServer;
 import dev.catamaran.tool.live.nacos.ServedConfig;
 import dev.catamaran.tool.live.nacos.ServerKind;
 import dev.catamaran.tool.live.nacos.ServerReply;
+import dev.catamaran.tool.live.nacos.replay.JsonFields;
 import dev.catamaran.tool.live.nacos.replay.ReadRequest;
 import dev.catamaran.tool.model.config.ConfigKey;
 import dev.catamaran.tool.model.config.ContentKey;
 import dev.catamaran.tool.model.config.Release;
+import dev.catamaran.tool.release.GeneratedDifferences;
 import dev.catamaran.tool.upgrade.Canary;
 import dev.catamaran.tool.upgrade.Ticker;
 import dev.catamaran.tool.upgrade.callers.ReadSample;
@@ -24,14 +26,17 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Sends the same reads to the running server and to a trial, and compares the status and a config's
- * content. The trial hears of no publish, so a read counts only if the running server's answer has
- * not changed since before the trial started.
+ * Sends the same reads to the running server and to a trial, and compares the status, a config's
+ * content, and the fields of other answers. The trial hears of no publish, so a read counts only if
+ * the running server's answer has not changed since before the trial started.
  */
 public final class Replay {
     /** With {@code --accept}, nothing is replayed. */
@@ -55,14 +60,18 @@ public final class Replay {
     }
 
     /** The MD5 is that of a config's content, and empty without one. */
-    private record Answer(int status, String md5, String lastModified) {
+    private record Answer(int status, String md5, String lastModified, JsonFields fields) {
         static Answer of(LiveServer server, ReadRequest request) throws IOException {
             ServerReply reply = server.probe(request.call());
             String content = request.content(reply);
+            JsonFields fields = JsonFields.of(request.envelope(reply));
             return content.isEmpty()
-                    ? new Answer(reply.status(), "", "")
+                    ? new Answer(reply.status(), "", "", fields)
                     : new Answer(
-                            reply.status(), Release.md5Of(content), request.lastModified(reply));
+                            reply.status(),
+                            Release.md5Of(content),
+                            request.lastModified(reply),
+                            fields);
         }
     }
 
@@ -72,6 +81,10 @@ public final class Replay {
     private final Ticker ticker;
     private final List<Read> stored;
     private final Map<Read, Answer> recorded = new LinkedHashMap<>();
+
+    /** For each route, the fields that the trial lacks or gives another type. */
+    private final Map<String, Set<String>> changedFields = new TreeMap<>();
+
     private final int sampled;
     private final long recordingMs;
 
@@ -164,9 +177,20 @@ public final class Replay {
             }
         }
         long tookMs = recordingMs + ticker.nowMs() - beganMs;
+        if (comparisons.isEmpty()) {
+            return SUMMARY
+                    + "no reads, because neither an access log nor a stored config offered one to"
+                    + " compare.";
+        }
+        String result =
+                changedFields.isEmpty()
+                        ? ", with no difference beyond the known ones."
+                        : ". Warning: the target drops or changes these fields: "
+                                + changedFields
+                                + ".";
         return SUMMARY
-                + "%d of %d sampled reads in %d ms, with no difference."
-                        .formatted(comparisons.size(), sampled, tookMs);
+                + "%d of %d sampled reads in %d ms%s"
+                        .formatted(comparisons.size(), sampled, tookMs, result);
     }
 
     private void awaitSameAnswers(
@@ -188,13 +212,20 @@ public final class Replay {
         }
     }
 
-    private static Map<Comparison, String> differences(
+    private Map<Comparison, String> differences(
             List<Comparison> comparisons, ConfigClient running, LiveServer trial)
             throws IOException {
         Map<Comparison, String> differences = new LinkedHashMap<>();
         for (Comparison one : comparisons) {
             Answer answer = Answer.of(trial, one.request());
             boolean sameStatus = answer.status() == one.recorded().status();
+            String route = one.request().route();
+            // no log shows which fields a caller reads, so a changed one does not stop the job
+            for (String field : one.recorded().fields().changedIn(answer.fields())) {
+                if (!GeneratedDifferences.knowsField(route, field)) {
+                    changedFields.computeIfAbsent(route, first -> new TreeSet<>()).add(field);
+                }
+            }
             if (!(sameStatus && answer.md5().equals(one.md5()))
                     && !hasChanged(one, answer, running)) {
                 String how =

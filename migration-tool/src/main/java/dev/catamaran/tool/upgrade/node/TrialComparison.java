@@ -1,14 +1,17 @@
 package dev.catamaran.tool.upgrade.node;
 
+import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.tool.live.Credentials;
 import dev.catamaran.tool.live.ServerAddress;
 import dev.catamaran.tool.live.nacos.ConfigClient;
+import dev.catamaran.tool.live.nacos.Instances;
 import dev.catamaran.tool.live.nacos.LiveServer;
 import dev.catamaran.tool.live.nacos.ServerKind;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.model.config.ConfigKey;
 import dev.catamaran.tool.upgrade.Ticker;
 import dev.catamaran.tool.upgrade.callers.ReadSample;
+import dev.catamaran.tool.upgrade.live.HttpCluster;
 import dev.catamaran.tool.upgrade.plan.Content;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -21,7 +24,8 @@ public record TrialComparison(
         ServerAddress running,
         Credentials login,
         Optional<TrialContentCheck> content,
-        Optional<Replay> replay) {
+        Optional<Replay> replay,
+        List<InstanceRecord> instances) {
 
     /** Must precede the trial's start, and any copy of the server's store. */
     public static TrialComparison begin(
@@ -37,12 +41,15 @@ public record TrialComparison(
                         ? Optional.of(TrialContentCheck.begin(node, contextPath, login))
                         : Optional.empty();
         if (sample.isEmpty()) {
-            return new TrialComparison(running, login, content, Optional.empty());
+            return new TrialComparison(running, login, content, Optional.empty(), List.of());
         }
         List<ConfigKey> configs = content.map(TrialContentCheck::configs).orElse(List.of());
-        try (LiveServer server = new LiveServer(running, login)) {
+        try (LiveServer server = new LiveServer(running, login);
+                HttpCluster cluster = new HttpCluster(contextPath, login, "")) {
             Replay replay = new Replay(server, sample.get(), configs, Ticker.SYSTEM);
-            return new TrialComparison(running, login, content, Optional.of(replay));
+            List<InstanceRecord> instances =
+                    cluster.inventory(node.toString()).instances().toList();
+            return new TrialComparison(running, login, content, Optional.of(replay), instances);
         } catch (IOException e) {
             throw new IOException(
                     "the running server did not answer the reads to replay: %s. Run again, or add --accept %s"
@@ -73,8 +80,10 @@ public record TrialComparison(
                         key ->
                                 content.isPresent()
                                         && (servesDefault || !Content.isInMergedNamespace(key));
-                lines.add(
-                        replay.get().compare(new ConfigClient(server, from), target, to, inTrial));
+                String reads =
+                        replay.get().compare(new ConfigClient(server, from), target, to, inTrial);
+                InstanceCopies copies = new InstanceCopies(instances, Ticker.SYSTEM);
+                lines.add(reads + " " + copies.compare(new Instances(target::probe, to)));
             }
         }
         return lines;

@@ -27,6 +27,9 @@ public record CheckResult(
     /** Begins a note about something that applications or scripts will notice. */
     public static final String CALLERS = "Callers: ";
 
+    /** Begins a note about a lasting change to the deployment, such as a new volume. */
+    public static final String DEPLOYMENT = "Deployment: ";
+
     public static final CheckResult NOTHING = new CheckResult(List.of(), List.of());
 
     public CheckResult(List<Finding> findings, List<String> notes) {

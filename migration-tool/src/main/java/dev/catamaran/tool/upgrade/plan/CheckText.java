@@ -6,13 +6,34 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The result of the check as the terminal shows it. */
 public final class CheckText {
-    private static final String CALLERS = "What callers will notice:";
-    private static final String SECURITY = "Security:";
-    private static final String OTHER = "Other notes:";
+    /** The notes that have none of the other prefixes are routine. */
+    private enum Group {
+        CALLERS("What applications will notice:", CheckResult.CALLERS),
+        SECURITY("Security:", SecurityNotes.PREFIX),
+        DEPLOYMENT("What changes in the deployment:", CheckResult.DEPLOYMENT),
+        ROUTINE("Routine notes:", "");
+
+        private final String heading;
+        private final String prefix;
+
+        Group(String heading, String prefix) {
+            this.heading = heading;
+            this.prefix = prefix;
+        }
+
+        static Group of(String note) {
+            return Stream.of(values())
+                    .filter(one -> note.contains(one.prefix))
+                    .findFirst()
+                    .orElse(ROUTINE);
+        }
+    }
 
     private CheckText() {}
 
@@ -47,25 +68,27 @@ public final class CheckText {
 
     /** The notes under their headings. */
     public static List<String> notes(List<String> notes) {
-        Map<String, List<String>> groups =
-                notes.stream().collect(Collectors.groupingBy(CheckText::heading));
+        Map<Group, List<String>> groups =
+                notes.stream()
+                        .collect(
+                                Collectors.groupingBy(
+                                        Group::of, TreeMap::new, Collectors.toList()));
         List<String> lines = new ArrayList<>();
-        for (String heading : List.of(CALLERS, SECURITY, OTHER)) {
-            if (groups.containsKey(heading)) {
-                lines.add(heading);
-                for (String note : groups.get(heading)) {
-                    String text = note.replace(CheckResult.CALLERS, "");
-                    lines.add("  - " + text.replace(SecurityNotes.PREFIX, ""));
-                }
-            }
-        }
+        groups.forEach(
+                (group, members) -> {
+                    lines.add(group.heading);
+                    for (String note : members) {
+                        // the further lines of a note are a list
+                        String text =
+                                "  - " + note.replace(group.prefix, "").replace("\n", "\n      * ");
+                        lines.addAll(text.lines().toList());
+                    }
+                });
         return lines;
     }
 
-    private static String heading(String note) {
-        if (note.contains(SecurityNotes.PREFIX)) {
-            return SECURITY;
-        }
-        return note.contains(CheckResult.CALLERS) || note.startsWith("Clients") ? CALLERS : OTHER;
+    /** The notes that the terminal shows without {@code --verbose}. */
+    public static List<String> withoutRoutine(List<String> notes) {
+        return notes.stream().filter(note -> Group.of(note) != Group.ROUTINE).toList();
     }
 }

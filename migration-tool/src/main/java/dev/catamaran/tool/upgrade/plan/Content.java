@@ -133,10 +133,11 @@ public record Content(
         StringJoiner counts = new StringJoiner(", ");
         for (ContentKey.Type type : new TreeSet<>(types)) {
             long count = items.keySet().stream().filter(key -> key.type() == type).count();
-            counts.add(
-                    unavailable.contains(type) || other.unavailable.contains(type)
-                            ? "no " + type.title() + "s (the server does not list them)"
-                            : count + " " + type.title() + (count == 1 ? "" : "s"));
+            if (unavailable.contains(type) || other.unavailable.contains(type)) {
+                counts.add("no " + type.title() + "s (the server does not list them)");
+            } else if (count > 0 || type == ContentKey.Type.CONFIG) {
+                counts.add(count + " " + type.title() + (count == 1 ? "" : "s"));
+            }
         }
         return counts.toString();
     }

@@ -177,7 +177,11 @@ public record UpgradeReport(
                         mood(),
                         escape(headline(result)),
                         verdict.stream().map(line -> "\n" + escape(line)).collect(joining()),
-                        summaryList() + lanes + exposures() + InstanceChart.html(events),
+                        summaryList()
+                                + lanes
+                                + notes(Event.Kind.EXPOSURE, "What the upgrade does not close")
+                                + notes(Event.Kind.NOTE, "Notes of the check")
+                                + InstanceChart.html(events),
                         timeline().stream().map(UpgradeReport::html).collect(joining()),
                         remains().stream()
                                 .map(line -> "<li>" + escape(line) + "</li>")
@@ -190,14 +194,14 @@ public record UpgradeReport(
                 .collect(joining("", "<dl>", "</dl>\n"));
     }
 
-    private String exposures() {
+    private String notes(Event.Kind kind, String heading) {
         String items =
                 events.stream()
-                        .filter(event -> event.kind() == Event.Kind.EXPOSURE)
+                        .filter(event -> event.kind() == kind)
                         .map(event -> "<li>" + escape(event.text()) + "</li>\n")
                         .distinct()
                         .collect(joining());
-        String summary = "<details><summary>What the upgrade does not close</summary>\n";
+        String summary = "<details><summary>" + heading + "</summary>\n";
         return items.isEmpty() ? "" : summary + "<ul>" + items + "</ul></details>\n";
     }
 
@@ -213,7 +217,9 @@ public record UpgradeReport(
             rows.add(Row.of(failure, "stop", failure.step() + " stopped", failure.summary()));
         }
         for (Event event : events) {
-            if (!event.text().isEmpty() && event.kind() != Event.Kind.EXPOSURE) {
+            if (!event.text().isEmpty()
+                    && event.kind() != Event.Kind.EXPOSURE
+                    && event.kind() != Event.Kind.NOTE) {
                 String kind = event.kind().name().toLowerCase(Locale.ROOT);
                 rows.add(new Row(event.atMs(), kind, kind, "", "", event.text()));
             }

@@ -25,7 +25,10 @@ public final class DelayWrites {
         // heartbeats count, since they show a writer whose registration is older than the log
         List<LoggedCall> impatient =
                 log.calls().stream()
-                        .filter(call -> call.method().matches("POST|PUT|DELETE"))
+                        .filter(
+                                call ->
+                                        call.wasServed()
+                                                && call.method().matches("POST|PUT|DELETE"))
                         .filter(call -> call.path().matches("/(v1|v2|v3/client)/ns/.*"))
                         .filter(call -> !call.userAgent().matches(PATIENT_AGENTS))
                         .toList();

@@ -211,8 +211,10 @@ public final class PacketFilter implements TrafficControl {
                         program.equals(NO_FILTER)
                                 ? "No packet filter can be had for %s, so %s To prevent that, install nftables or iptables, and allow sudo."
                                         .formatted(address, COST)
-                                : "While a server is replaced, %s rules named catamaran_%d refuse its clients at the ports %d and %d, except applications on this machine and HTTP clients on the servers' hosts. They expire %d s after the driver has died. packet-filter: false turns them off."
-                                        .formatted(program, port, port, port + 1000, seconds));
+                                : ROUTINE
+                                        + "%s rules named catamaran_%d refuse its clients at the ports %d and %d, except applications on this machine and HTTP clients on the servers' hosts. They expire %d s after the driver has died. packet-filter: false turns them off."
+                                                .formatted(
+                                                        program, port, port, port + 1000, seconds));
                 notes.addAll(balancersAt(address).describe(address));
             } catch (IOException e) {
                 notes.add(

@@ -19,6 +19,8 @@ public record Event(
     public enum Kind {
         /** Something that was open to attackers before the upgrade, and stays so. */
         EXPOSURE,
+        /** Any other note of the check. */
+        NOTE,
 
         SAMPLE,
         IMPACT,

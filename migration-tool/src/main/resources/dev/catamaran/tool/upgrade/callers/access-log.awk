@@ -9,8 +9,11 @@ BEGIN {
     MAX_SHAPES = 2000; MAX_CALLS = 5000; CALLS_PER_SHAPE = 100; ADDRESS_CHARS = 300
     context = ENVIRON["CONTEXT"]
     addAll("tenant namespaceId namespace", namespaces)
-    addAll("dataId group groupName tag serviceName clusters clusterName healthyOnly search show beta" \
-        " export exportV2 pageNo pageSize", readParameters)
+    addAll("dataId group groupName tag serviceName clusters clusterName healthyOnly pageNo pageSize", readParameters)
+    addAll("serviceName clusterName", namingParameters)
+    # The values of these select a handler or a behaviour, so each value has a ring of its own.
+    addAll("search show beta export exportV2 import clone delType checkNamespaceIdExist withInstances", flags)
+    addAll("enabled enable ephemeral healthy weight", namingFlags)
 }
 
 function addAll(text, set,    words, i) {
@@ -45,17 +48,19 @@ function isClientCall(path, query) {
 }
 
 # Sets query to the parameters that may leave the node, and form to their names and the namespace.
-function reduceQuery(text,    pairs, count, i, at, name) {
+function reduceQuery(text,    pairs, count, i, at, name, namingWrite, byValue) {
     query = form = ""
+    namingWrite = method != "GET" && path ~ /\/ns\// && path !~ /\/beat$/
     count = split(text, pairs, "&")
     for (i = 1; i <= count && length(query) < 2000; i++) {
         at = index(pairs[i], "=")
         name = substr(pairs[i], 1, at - 1)
-        if (!(name in namespaces) && !(method == "GET" && name in readParameters)) continue
+        byValue = name in namespaces || name in flags || (namingWrite && name in namingFlags)
+        if (!byValue && !(method == "GET" && name in readParameters) && !(namingWrite && name in namingParameters)) continue
         # A caller that joins its parameters wrongly puts its token into a value.
         if (substr(pairs[i], at + 1) ~ /=|%3[Dd]/ || length(pairs[i]) > 1000) continue
         query = query "&" pairs[i]
-        form = form "&" (name in namespaces ? pairs[i] : name)
+        form = form "&" (byValue ? pairs[i] : name)
     }
 }
 
@@ -99,8 +104,9 @@ match($0, /(GET|HEAD|OPTIONS|POST|PUT|PATCH|DELETE) \//) {
     gsub(/\/\/+/, "/", path)
     if (index(path, context "/") != 1 || length(path) > 200) next
     path = substr(path, length(context) + 1)
-    if (path != "/") sub(/\/$/, "", path)
-    if (status >= 400 && !(status == 404 && method == "GET" && path ~ /\/cs\/configs?$/)) next
+    slash = path != "/" && sub(/\/$/, "", path)
+    # A caller can rely on the error for an absent config, service or instance.
+    if (status >= 400 && !(status ~ /^(400|404|500)$/ && path ~ /\/(cs\/configs?|ns\/(service|instance))$/)) next
     address = found(match(before, /[ "]([0-9]+\.[0-9]+\.[0-9]+\.[0-9]+|[0-9a-f]*:[0-9a-f]*:[0-9a-f]*:[0-9a-f:]+)/), before)
     address = address == "" ? "unknown" : substr(address, 2, 45)
     if (isPeerRoute(path) || isProbe() || path ~ /^\/catamaran\//) next
@@ -108,6 +114,7 @@ match($0, /(GET|HEAD|OPTIONS|POST|PUT|PATCH|DELETE) \//) {
     if (agent == "" && request[3] ~ /^HTTP\/1\.0/ && method != "GET" && path ~ /\/switches$|\/configs?$/) next
 
     reduceQuery(substr(request[2], index(request[2], "?") + 1))
+    if (slash) { query = query "&trailingSlash=true"; form = form "/" }
     # The pattern of Nacos's images before 3.0 ends with the status, the size and the duration.
     if (after ~ /^[-" 0-9]*[0-9] $/ && !isClientCall(path, query)) next
     remember(method OFS path OFS form OFS status OFS agent, method OFS path OFS query OFS status OFS agent)

@@ -1,5 +1,5 @@
 # shellcheck shell=sh
-# Reduces the recent part of a server's access log, and prints nothing if it writes none.
+# Reduces the recent part of a server's access log, or prints "none" and the likely cause.
 # It needs no more than BusyBox has.
 #
 # Arguments: the text of access-log.awk, the context path, and on a host the server's /proc/PID.
@@ -13,7 +13,13 @@ shift 2
 # The log's folder depends on the settings and on where the server was started, so use its open file.
 current=$(for process; do ls -l "$process/fd"; done 2>/dev/null | sed -n 's|^[^>]* -> /|/|p' |
   grep -i 'access[^/]*$' | grep -vE '\.jar$|/management_[^/]*$|/data/(tenant-)?config-data/' | head -n 1)
-[ -n "$current" ] || exit 0
+if [ -z "$current" ]; then
+  cause=setting
+  [ "$(readlink "$1/cwd" 2>/dev/null)" != / ] || cause=root
+  [ -z "$IN_CONTAINER" ] || cause=container
+  printf 'none\t%s\n' "$cause"
+  exit 0
+fi
 cd "${current%/*}/" || exit
 name=${current##*/}
 files=$(echo "./$name"; find . -maxdepth 1 -type f -name "${name%%[.0-9]*}*" ! -name "$name" \

@@ -3,6 +3,7 @@ package dev.catamaran.tool.upgrade.callers;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.catamaran.tool.release.GeneratedDifferences;
 import dev.catamaran.tool.upgrade.container.BusyBox;
 import dev.catamaran.tool.upgrade.traffic.AccessLogScript;
 import java.io.IOException;
@@ -190,6 +191,63 @@ class AccessLogTest {
                                 .notes())
                 .singleElement()
                 .asString()
-                .contains("unknown pattern", "no access log was found at b:1", "no awk");
+                .contains("unknown pattern", "at b:1, no access log was found", "no awk");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void keepsTheFlagsOfNamingWritesAndTheErrorForAnAbsentService(boolean busyBox)
+            throws Exception {
+        String edit = "PUT /nacos/v1/ns/instance?ip=127.0.0.2&metadata=SECRET&serviceName=";
+        StringBuilder text =
+                new StringBuilder(line(edit + "rare&enabled=false", 200, " curl/8.1 -"));
+        for (int i = 0; i < 200; i++) {
+            text.append(line(edit + i + "&enabled=true", 200, " curl/8.1 -"));
+        }
+        text.append(line("GET /nacos/v1/ns/service?serviceName=absent", 500, " curl/8.1 -"));
+
+        assertThat(read(busyBox, text.toString()).calls())
+                .map(LoggedCall::text)
+                .contains(
+                        "PUT /v1/ns/instance {enabled=false, serviceName=rare} 200 curl/8.1",
+                        "GET /v1/ns/service {serviceName=absent} 500 curl/8.1");
+        assertThat(output).doesNotContain("SECRET");
+    }
+
+    @Test
+    void keepsEveryParameterThatSelectsAHandler() throws Exception {
+        List<String> selectors = GeneratedDifferences.selectors();
+        String[] lines =
+                selectors.stream()
+                        .map(
+                                name ->
+                                        line(
+                                                "POST /nacos/v1/cs/configs?" + name + "=x",
+                                                200,
+                                                " curl/8.1 -"))
+                        .toArray(String[]::new);
+
+        assertThat(read(false, lines).calls())
+                .flatMap(call -> call.parameters().keySet())
+                .isNotEmpty()
+                .containsExactlyInAnyOrderElementsOf(selectors);
+    }
+
+    @Test
+    void aServerThatWasStartedInTheRootFolderIsNotToldToTurnTheLogOn() throws Exception {
+        Path process = Files.createDirectories(root.resolve("proc/1/fd")).getParent();
+        Files.createSymbolicLink(process.resolve("cwd"), Path.of("/"));
+        Process shell =
+                new ProcessBuilder(
+                                "sh", "-c", AccessLogScript.of("/nacos"), "sh", process.toString())
+                        .start();
+        String text = new String(shell.getInputStream().readAllBytes(), UTF_8);
+        Files.delete(process.resolve("cwd"));
+
+        assertThat(AccessLog.read(List.of("a:1", "b:1"), node -> text, () -> 0, line -> {}).notes())
+                .singleElement()
+                .asString()
+                .contains("at a:1, b:1, ", "server.tomcat.basedir")
+                .doesNotContain("accesslog.enabled");
     }
 }

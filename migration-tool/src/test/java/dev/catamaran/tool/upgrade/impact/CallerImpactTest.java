@@ -6,6 +6,7 @@ import dev.catamaran.tool.model.config.ConfigKey;
 import dev.catamaran.tool.model.config.ContentKey;
 import dev.catamaran.tool.upgrade.callers.LoggedCall;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
+import dev.catamaran.tool.upgrade.plan.CheckText;
 import dev.catamaran.tool.upgrade.plan.Client;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import java.time.Instant;
@@ -238,11 +239,21 @@ class CallerImpactTest {
     }
 
     private CheckResult assess(String from, String... targets) {
-        return CallerImpact.assess(
-                List.of(from),
-                List.of(targets),
-                new Usage(content, calls, listeners, authEnabled),
-                accepted);
+        CheckResult result =
+                CallerImpact.assess(
+                        List.of(from),
+                        List.of(targets),
+                        new Usage(
+                                content,
+                                calls,
+                                listeners,
+                                authEnabled,
+                                List.of(),
+                                List.of(),
+                                List.of(),
+                                false),
+                        accepted);
+        return new CheckResult(result.findings(), CheckText.withoutRoutine(result.notes()));
     }
 
     private List<String> findings(String from, String... targets) {

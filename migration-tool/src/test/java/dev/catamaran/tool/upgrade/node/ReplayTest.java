@@ -13,12 +13,10 @@ import dev.catamaran.tool.live.nacos.LiveServer;
 import dev.catamaran.tool.live.nacos.ServerKind;
 import dev.catamaran.tool.live.nacos.replay.ReadRequest;
 import dev.catamaran.tool.model.config.ConfigKey;
-import dev.catamaran.tool.upgrade.Ticker;
 import dev.catamaran.tool.upgrade.callers.ReadSample;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -44,9 +42,17 @@ class ReplayTest {
                         Credentials.NONE);
         volatile boolean takesAnyTenant = true;
         volatile String lastModified = "1";
+        volatile String services = "{}";
 
         Server() throws IOException {
             http.createContext("/v1/cs/configs", this::serve);
+            http.createContext(
+                    "/v1/ns/service/list",
+                    exchange -> {
+                        exchange.sendResponseHeaders(200, 0);
+                        exchange.getResponseBody().write(services.getBytes(UTF_8));
+                        exchange.close();
+                    });
             http.start();
         }
 
@@ -71,25 +77,6 @@ class ReplayTest {
             exchange.sendResponseHeaders(body.isEmpty() ? 404 : 200, 0);
             exchange.getResponseBody().write(body.getBytes(UTF_8));
             exchange.close();
-        }
-    }
-
-    private static final class VirtualTime implements Ticker {
-        private long nowMs;
-
-        @Override
-        public long nowMs() {
-            return nowMs;
-        }
-
-        @Override
-        public void pause(Duration duration) {
-            nowMs += duration.toMillis();
-        }
-
-        @Override
-        public Runnable repeat(Duration interval, Runnable task) {
-            throw new UnsupportedOperationException();
         }
     }
 
@@ -161,5 +148,26 @@ class ReplayTest {
         assertThatThrownBy(() -> compare(begin(), false))
                 .hasMessageContaining("404 instead of 200");
         assertThat(trial.configs).isEmpty();
+    }
+
+    @Test
+    void fieldsThatTheTrialDropsOrRetypesAreNamed() throws Exception {
+        running.services =
+                "{\"size\":1,\"kept\":1,\"empty\":null,\"a\":[{\"x\":1}],\"b\":[{\"x\":1}]}";
+        trial.services = "{\"size\":\"1\",\"kept\":2,\"added\":1,\"a\":[{\"y\":1}],\"b\":[]}";
+        ReadRequest logged = new ReadRequest("/v1/ns/service/list", Map.of());
+        ReadSample sample = new ReadSample(List.of(new ReadSample.Read(logged, "")));
+
+        assertThat(compare(new Replay(running.client, sample, List.of(), new VirtualTime()), true))
+                .contains("GET /v1/ns/service/list=[a[].x, size]")
+                .doesNotContain("no difference");
+    }
+
+    @Test
+    void comparingNothingIsNotCalledNoDifference() throws Exception {
+        Replay replay =
+                new Replay(running.client, new ReadSample(List.of()), List.of(), new VirtualTime());
+
+        assertThat(compare(replay, true)).contains("no reads").doesNotContain("no difference");
     }
 }

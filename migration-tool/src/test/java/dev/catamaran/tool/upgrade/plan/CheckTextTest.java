@@ -18,12 +18,30 @@ class CheckTextTest {
                                         "a: Security: logins are off",
                                         "Callers: the console moves")))
                 .containsExactly(
-                        "What callers will notice:",
+                        "What applications will notice:",
                         "  - the console moves",
                         "Security:",
                         "  - a: logins are off",
-                        "Other notes:",
+                        "Routine notes:",
                         "  - a flag is dropped");
+    }
+
+    @Test
+    void onlyRoutineNotesAreLeftOut() {
+        List<String> notes =
+                List.of(
+                        "a flag is dropped",
+                        "Deployment: a new volume",
+                        "Callers: these change:\none\ntwo");
+
+        assertThat(CheckText.notes(CheckText.withoutRoutine(notes)))
+                .containsExactly(
+                        "What applications will notice:",
+                        "  - these change:",
+                        "      * one",
+                        "      * two",
+                        "What changes in the deployment:",
+                        "  - a new volume");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.catamaran.tool.live.nacos.replay;
 
+import dev.catamaran.tool.release.GeneratedDifferences;
 import dev.catamaran.tool.release.NacosReleases;
 import java.util.List;
 import java.util.Map;
@@ -9,9 +10,7 @@ import java.util.Optional;
 public final class PublicRoutes {
     private static final String METRICS = "/v1/ns/operator/metrics";
 
-    /** The parameters by which Nacos picks another handler for the same path. */
-    private static final List<String> SELECTORS =
-            List.of("search", "show", "beta", "export", "exportV2", "import", "clone");
+    private static final List<String> SELECTORS = GeneratedDifferences.selectors();
 
     private PublicRoutes() {}
 
@@ -65,22 +64,33 @@ public final class PublicRoutes {
                 .formatted(role, resource, action);
     }
 
-    /** What a caller of a removed route should use. */
-    public static String replacement(String route, String target) {
+    /** Whether servers call the route among each other. */
+    public static boolean isForPeers(String route) {
+        return route.matches(
+                ".* /v1/(cs/communication|core/cluster/report|ns/(distro|raft/(beat|vote|datum|peer)"
+                    + "|service/(status|checksum)|operator/server/status|upgrade/ops)).*");
+    }
+
+    /** What a caller of a removed route should use; empty if the route has no successor. */
+    public static Optional<String> replacement(String route, String target) {
         if (isHealthCheck(route)) {
-            return healthCheck(target);
+            return Optional.of(healthCheck(target));
         } else if (route.contains("/console/namespace")) {
-            return "/v3/admin/core/namespace (to list them, /v3/admin/core/namespace/list) after"
-                    + " the upgrade";
-        } else if (route.contains("/auth/")) {
-            return "the same route with search=accurate";
+            return Optional.of(
+                    "/v3/admin/core/namespace (to list them, /v3/admin/core/namespace/list) after"
+                            + " the upgrade");
+        } else if (route.matches("GET /v1/auth/\\w+")) {
+            return Optional.of("the same route with search=accurate");
         } else if (route.contains("/health/instance")) {
-            return "PUT /v1/ns/instance with the parameter enabled";
+            return Optional.of("PUT /v1/ns/instance with the parameter enabled");
         } else if (route.contains("/v2/ns/")) {
-            return route.replace("/v2/", "/v1/");
+            return Optional.of(route.replace("/v2/", "/v1/"));
         } else if (route.contains("/ns/api/")) {
-            return "/v1/ns/instance/list and /v1/ns/service/list";
+            return Optional.of("/v1/ns/instance/list and /v1/ns/service/list");
+        } else if (route.endsWith("/metrics")) {
+            return Optional.of(METRICS);
         }
-        return route.endsWith("/metrics") ? METRICS : "/v1/core/cluster/nodes";
+        return Optional.of("/v1/core/cluster/nodes")
+                .filter(nodes -> route.matches("GET .*/(servers|state|leader|nodes|nodes/self)"));
     }
 }

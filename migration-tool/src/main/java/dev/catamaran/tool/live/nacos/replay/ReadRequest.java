@@ -9,6 +9,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /** A GET below the context path, as a caller has spelled it. */
 public record ReadRequest(String path, Map<String, String> parameters) {
@@ -80,7 +82,7 @@ public record ReadRequest(String path, Map<String, String> parameters) {
         return path.equals(CONFIG_V3) ? "groupName" : "group";
     }
 
-    /** A list is cut to its first row, because only its status counts. */
+    /** A list is cut to its first row, because only its status and fields count. */
     public ServerCall call() {
         Map<String, String> sent = new TreeMap<>(parameters);
         sent.replace("pageNo", "1");
@@ -101,6 +103,17 @@ public record ReadRequest(String path, Map<String, String> parameters) {
                             ? reply.anyJson().path("content").asString("")
                             : reply.text();
         };
+    }
+
+    /** The server's own JSON in a reply; a missing node if the reply is a config's bare content. */
+    public JsonNode envelope(ServerReply reply) {
+        boolean bare =
+                path.equals(CONFIG_V1) && config().isPresent() && !parameters.containsKey("show");
+        return bare ? MissingNode.getInstance() : reply.jsonIfOk();
+    }
+
+    public String route() {
+        return PublicRoutes.of("GET", path, parameters);
     }
 
     /** When the config in a reply was last written; empty if the reply does not say. */

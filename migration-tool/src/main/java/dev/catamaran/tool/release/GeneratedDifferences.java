@@ -1,0 +1,187 @@
+package dev.catamaran.tool.release;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.catamaran.judgement.MemberVersion;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * What an upgrade changes, from {@code generated-differences.txt}. That table has each measured
+ * release's own routes, and the differences that generated calls have shown.
+ *
+ * <p>A release counts as the measured one of its minor version. If that is not measured, it may
+ * behave like either neighbour.
+ */
+public record GeneratedDifferences(String from, String to) {
+    private static final String YES = "yes";
+
+    /** Whether the target serves a route. */
+    public enum Route {
+        SERVED,
+        REMOVED,
+        UNKNOWN
+    }
+
+    /** One cell for each measured release, oldest first. */
+    private record Row(String kind, String name, List<String> cells) {}
+
+    private static final List<Row> ROWS = load();
+    private static final List<MemberVersion> MEASURED =
+            ROWS.get(0).cells.stream().map(NacosReleases::version).toList();
+
+    /** The parameters by which some release picks another handler for the same path. */
+    public static List<String> selectors() {
+        return rows("route")
+                .filter(row -> row.name.contains("?"))
+                .map(row -> row.name.replaceFirst(".*\\?([^=]*).*", "$1"))
+                .distinct()
+                .toList();
+    }
+
+    /** Whether the route can be the cause of the finding {@code route-removed}. */
+    public static boolean isEverRemoved(String route) {
+        return handler(route, MEASURED.size() - 1).isEmpty()
+                || ReleaseDifferences.probes().contains(ReleaseDifferences.ROUTE + route);
+    }
+
+    /** Whether some measured release lacks this field of a route's answer, or changes its type. */
+    public static boolean knowsField(String route, String field) {
+        return rows("field").anyMatch(row -> row.name.equals(route + " " + field));
+    }
+
+    /** Whether the target serves a route such as {@code GET /path?show=all}. */
+    public Route route(String route) {
+        if (!route.matches("\\S+ /v\\d/.*")) {
+            // pages and the actuator are no request mappings of Nacos
+            return Route.UNKNOWN;
+        }
+        boolean needsSelector =
+                handler(route, floor(from)).filter(h -> h.contains("?")).isPresent();
+        List<Boolean> served =
+                targets()
+                        .mapToObj(release -> handler(route, release))
+                        .map(one -> one.filter(h -> h.contains("?") || !needsSelector).isPresent())
+                        .toList();
+        if (!served.contains(true)) {
+            return Route.REMOVED;
+        }
+        return served.contains(false) || isLaterThanMeasured() ? Route.UNKNOWN : Route.SERVED;
+    }
+
+    /** The routes of the running release that the target does not serve. */
+    public List<String> removedRoutes() {
+        return rows("route")
+                .filter(row -> row.cells.get(floor(from)).equals(YES))
+                .map(Row::name)
+                .filter(route -> route(route) == Route.REMOVED)
+                .toList();
+    }
+
+    /** The fields of this route's answer that the target leaves out, or gives another type. */
+    public List<String> changedFields(String route) {
+        return rows("field")
+                .filter(row -> row.name.startsWith(route + " "))
+                .filter(row -> !row.cells.get(floor(from)).matches("absent|null|-"))
+                .filter(
+                        row ->
+                                targets()
+                                        .mapToObj(row.cells::get)
+                                        .anyMatch(
+                                                type ->
+                                                        !type.equals("-")
+                                                                && !type.equals(
+                                                                        row.cells.get(
+                                                                                floor(from)))))
+                .map(row -> row.name.substring(route.length() + 1))
+                .toList();
+    }
+
+    /** Whether the target has this behaviour, and the running release does not. */
+    public boolean introduces(BehaviorChange change) {
+        return rows("behavior")
+                .filter(row -> row.name.equals(change.name()))
+                .filter(row -> row.cells.get(floor(from)).equals("no"))
+                .anyMatch(row -> targets().mapToObj(row.cells::get).anyMatch(YES::equals));
+    }
+
+    public boolean isLaterThanMeasured() {
+        return floor(to) == MEASURED.size() - 1 && !isMeasured(to);
+    }
+
+    /** The mapping that takes the call at a measured release, preferring one with a selector. */
+    private static Optional<String> handler(String route, int release) {
+        String plain = route.replaceFirst("\\?.*", "");
+        return Stream.of(route, route.replaceFirst("=.*", "="), plain)
+                .flatMap(
+                        wanted ->
+                                rows("route")
+                                        .filter(row -> row.cells.get(release).equals(YES))
+                                        .map(Row::name)
+                                        .filter(mapping -> matches(mapping, wanted)))
+                .findFirst();
+    }
+
+    /** A mapping can take any method, written {@code *}, and have variables in its path. */
+    private static boolean matches(String mapping, String route) {
+        if (!mapping.contains("*") && !mapping.contains("{")) {
+            return mapping.equals(route);
+        }
+        return route.matches(
+                Pattern.quote(mapping).replaceAll("\\*|\\{\\w+}", "\\\\E[^/ ?]+\\\\Q"));
+    }
+
+    private IntStream targets() {
+        int floor = floor(to);
+        return IntStream.rangeClosed(
+                floor, isMeasured(to) || isLaterThanMeasured() ? floor : floor + 1);
+    }
+
+    private static boolean isMeasured(String release) {
+        return minor(MEASURED.get(floor(release))) == minor(NacosReleases.version(release));
+    }
+
+    /** The last measured release that is not of a later minor version; the first if all are. */
+    private static int floor(String release) {
+        int minor = minor(NacosReleases.version(release));
+        return (int) Math.max(0, MEASURED.stream().filter(one -> minor(one) <= minor).count() - 1);
+    }
+
+    private static int minor(MemberVersion release) {
+        return release.major() * 1000 + release.minor();
+    }
+
+    private static Stream<Row> rows(String kind) {
+        return ROWS.stream().filter(row -> row.kind.equals(kind));
+    }
+
+    private static List<Row> load() {
+        return resource("generated-differences.txt")
+                .lines()
+                .filter(line -> !line.startsWith("#"))
+                .map(line -> line.split(" ?\\| ", 2))
+                .map(
+                        columns ->
+                                new Row(
+                                        columns[0].replaceFirst(" .*", ""),
+                                        columns[0].replaceFirst("\\S+ ?", ""),
+                                        List.of(columns[1].split(" ", -1))))
+                .toList();
+    }
+
+    static String resource(String name) {
+        try (InputStream in =
+                Objects.requireNonNull(GeneratedDifferences.class.getResourceAsStream(name))) {
+            return new String(in.readAllBytes(), UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,140 @@
+package dev.catamaran.tool.upgrade.impact;
+
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
+
+import dev.catamaran.registry.records.InstanceRecord;
+import dev.catamaran.tool.release.BehaviorChange;
+import dev.catamaran.tool.upgrade.callers.LoggedCall;
+import dev.catamaran.tool.upgrade.plan.Baseline;
+import dev.catamaran.tool.upgrade.plan.CheckResult;
+import dev.catamaran.tool.upgrade.plan.Client;
+import dev.catamaran.tool.upgrade.plan.Finding;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/**
+ * Looks for evidence that a changed behaviour hurts this installation. Evidence blocks the upgrade,
+ * and a mere hint is a note. Pure.
+ *
+ * @param target the release that introduces the change
+ */
+public record BehaviorImpact(BehaviorChange change, String target, Usage usage) {
+
+    CheckResult judge() {
+        List<LoggedCall> calls =
+                matching(change.calls(), usage.calls()).stream()
+                        .filter(one -> !isRepaired(one))
+                        .toList();
+        List<String> evidence = new ArrayList<>();
+        if (!calls.isEmpty()) {
+            evidence.add(describe(calls));
+        }
+        List<String> instances =
+                hurtInstances(change, usage.instances()).stream()
+                        .map(one -> one.key().toString())
+                        .toList();
+        if (!instances.isEmpty()) {
+            evidence.add("the registered instances include " + Baseline.some(instances));
+        }
+        List<Client> clients =
+                usage.clients().stream()
+                        .filter(
+                                one ->
+                                        change.clients()
+                                                .matcher(one.sdk() + ":v" + one.version())
+                                                .matches())
+                        .toList();
+        if (calls.isEmpty() && !clients.isEmpty()) {
+            evidence.add("the clients include " + String.join("; ", Client.describe(clients)));
+        }
+        if (!evidence.isEmpty()) {
+            String text = "%s. %s".formatted(String.join(", and ", evidence), sentence());
+            Finding finding = CallerImpact.finding(change.name(), text, change.remedy(), calls);
+            return CheckResult.of(finding);
+        }
+        List<LoggedCall> hints = matching(change.hints(), usage.calls());
+        if (hints.isEmpty()) {
+            hints = matching(change.hints(), usage.counted());
+        }
+        return CheckResult.ofNotes(
+                List.of(
+                        hints.isEmpty()
+                                ? "No application was seen to depend on this change: %s."
+                                        .formatted(sentence())
+                                : CheckResult.CALLERS
+                                        + "%s. %s. If that matters, %s."
+                                                .formatted(
+                                                        describe(hints),
+                                                        sentence(),
+                                                        change.remedy())));
+    }
+
+    /** What changes, without a full stop. */
+    String sentence() {
+        return "On Nacos %s, %s".formatted(target, change.change());
+    }
+
+    /** The instances that this change hurts, whichever releases it concerns. */
+    public static List<InstanceRecord> hurtInstances(
+            BehaviorChange change, List<InstanceRecord> all) {
+        Map<List<Object>, Long> atAddress =
+                all.stream()
+                        .map(InstanceRecord::key)
+                        .distinct()
+                        .collect(
+                                groupingBy(
+                                        key -> List.of(key.service(), key.ip(), key.port()),
+                                        counting()));
+        return all.stream()
+                .filter(
+                        one -> {
+                            List<Object> address =
+                                    List.of(one.service(), one.key().ip(), one.key().port());
+                            String text =
+                                    "ephemeral=%s clusters-at-address=%d slow-heartbeat=%s cluster=%s metadata=%s"
+                                            .formatted(
+                                                    one.ephemeral(),
+                                                    atAddress.get(address),
+                                                    hasSlowHeartbeat(one),
+                                                    one.key().cluster(),
+                                                    one.metadata());
+                            return change.instances().matcher(text).find();
+                        })
+                .toList();
+    }
+
+    /** Whether its metadata sets a heartbeat interval that is longer than one of its timeouts. */
+    private static boolean hasSlowHeartbeat(InstanceRecord instance) {
+        return millis(instance, "heart.beat.interval", 5_000)
+                > Math.min(
+                        millis(instance, "heart.beat.timeout", 15_000),
+                        millis(instance, "ip.delete.timeout", 30_000));
+    }
+
+    private static long millis(InstanceRecord instance, String key, long standard) {
+        String value = instance.metadata().getOrDefault("preserved." + key, "");
+        return value.matches("\\d{1,18}") ? Long.parseLong(value) : standard;
+    }
+
+    /** Whether the same caller also sends the call that prevents the harm, for the same service. */
+    private boolean isRepaired(LoggedCall call) {
+        return matching(change.unless(), usage.calls()).stream()
+                .anyMatch(
+                        other ->
+                                other.address().equals(call.address())
+                                        && other.service().equals(call.service()));
+    }
+
+    private static List<LoggedCall> matching(Pattern pattern, List<LoggedCall> calls) {
+        return calls.stream().filter(call -> pattern.matcher(call.text()).find()).toList();
+    }
+
+    private static String describe(List<LoggedCall> calls) {
+        List<String> routes = calls.stream().map(CallerImpact::route).distinct().sorted().toList();
+        return "%s is called by %s"
+                .formatted(String.join(" or ", routes), LoggedCall.describeCallers(calls));
+    }
+}

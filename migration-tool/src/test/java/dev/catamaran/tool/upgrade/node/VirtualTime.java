@@ -1,0 +1,24 @@
+package dev.catamaran.tool.upgrade.node;
+
+import dev.catamaran.tool.upgrade.Ticker;
+import java.time.Duration;
+
+/** A clock that advances only by pauses. */
+final class VirtualTime implements Ticker {
+    private long nowMs;
+
+    @Override
+    public long nowMs() {
+        return nowMs;
+    }
+
+    @Override
+    public void pause(Duration duration) {
+        nowMs += duration.toMillis();
+    }
+
+    @Override
+    public Runnable repeat(Duration interval, Runnable task) {
+        throw new UnsupportedOperationException();
+    }
+}
