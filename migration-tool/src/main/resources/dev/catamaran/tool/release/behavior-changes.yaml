@@ -6,6 +6,7 @@
 #
 # The other fields are regular expressions. A match of the first three blocks the upgrade.
 #   calls      searched in a logged call: PUT /v1/ns/instance {enabled=false, serviceName=a} 200 curl/8.1
+#              A registration ends with other-kind=true if its service also has instances of the other kind.
 #   instances  searched in a registered instance:
 #              ephemeral=true clusters-at-address=1 slow-heartbeat=false cluster=DEFAULT metadata={a=1}
 #   clients    matches a connected SDK: Nacos-Go-Client:v1.0.1
@@ -14,11 +15,13 @@
 
 offline-flag-kept:
   change: >-
-    an offline flag or a weight that PUT /v1/ns/instance has set outlasts a new registration, so an instance that is
-    redeployed at the same address within a minute stays offline
-  remedy: have the script also send PUT /v1/ns/instance with enabled=true and the usual weight once the instance has started
+    an offline flag, a weight or metadata that an update has set outlasts a new registration, so an instance that is
+    redeployed at the same address within a minute stays offline or keeps the old values
+  remedy: >-
+    once the instance has started, have the script send PUT /v1/ns/instance with enabled=true, the usual weight and the
+    new metadata. The check recognizes that call if its parameters are in the URL
   # A call that names no service has its parameters in its body, where the log does not show them.
-  calls: '^(PUT|PATCH) /v1/ns/instance \{(.*(enabled?=false|weight=0[.0]*[,}]).* 200 |(?!.*serviceName=).* 200 \S)'
+  calls: '^(PUT|PATCH) /v1/ns/instance \{(.*(enabled?=false|weight=0[.0]*[,}]).* 200 |(?!.*serviceName=).* 200 )'
   unless: '^(PUT|PATCH) /v1/ns/instance (?!.*(enabled?=false|weight=0[.0]*[,}])).*(enabled?=true|weight=).* 200 '
   hints: '^(PUT|PATCH|DELETE) /v1/ns/instance/metadata/batch |^(PUT|PATCH) /v1/ns/instance '
 
@@ -29,12 +32,17 @@ service-made-persistent:
   unless: '^POST /v1/ns/instance .*ephemeral=false'
   hints: '^POST /v1/ns/service '
 
+service-kinds-mixed:
+  change: a service takes either persistent or ephemeral instances, and refuses the other kind
+  remedy: register one of the two kinds under another service name
+  calls: '^POST /v1/ns/instance .* 200 .* other-kind=true$'
+
 list-field-gone:
   change: >-
     the hosts of GET /v1/ns/instance/list lack the field valid, so an application that keeps only valid hosts finds none
   remedy: >-
-    have applications read the field healthy, which the Go SDK passes to subscribers from 1.1.0 on. It calls itself 1.0.1
-    up to 1.1.3
+    have applications read the field healthy, for which subscribers need the Go SDK 1.1.0 or later. Versions up to 1.1.3
+    still report themselves as 1.0.1, so with those, accept this finding afterwards
   calls: '^GET /v1/ns/instance/list .* Nacos-[Gg]o-Client:v1\.0\.'
   clients: 'Nacos-[Gg]o-Client:v1\.0\..*'
 
@@ -108,7 +116,7 @@ service-name-grouped:
 config-content-type-changed:
   change: a config is served as text/plain, whatever its type
   remedy: have the caller parse the content itself
-  hints: '^GET /v1/cs/configs \{(?!.*(search|show|export)=).* 200 (?!Nacos-|curl|Wget)\S'
+  hints: '^GET /v1/cs/configs \{(?!.*(search|show|export)=).* 200 (?!Nacos-|Java/|curl|Wget)\S'
 
 unhealthy-not-served:
   change: a service without settings whose instances are all unhealthy no longer lists them as healthy

@@ -263,7 +263,10 @@ abstract class ClusterRun {
 
     /** Runs the driver to its end, which must undo nothing, judges that, and returns its output. */
     String upgrade(String release) throws IOException {
+        List<String> command = new ArrayList<>(List.of("upgrade", FILE, "--yes"));
         if (row.has("heavy")) {
+            // this load takes an instance offline, and means it to stay so
+            command.add("--accept=offline-flag-kept");
             request(Workload.BEGIN_HEAVY);
             // only audited persistent instances are deregistered
             audit();
@@ -298,9 +301,7 @@ abstract class ClusterRun {
                                     }
                                     whileUpgrading(running);
                                 },
-                                "upgrade",
-                                FILE,
-                                "--yes")
+                                command.toArray(String[]::new))
                         .text();
         softly.assertThat(probedInJraft).as("probed in JRAFT").isEqualTo(row.isStaged());
         softly.assertThat(output.contains("undoing")).as("a step was undone").isFalse();

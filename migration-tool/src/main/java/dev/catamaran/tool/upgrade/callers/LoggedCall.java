@@ -38,9 +38,15 @@ public record LoggedCall(
                 .orElse("");
     }
 
-    /** The service's name without its group; empty if the URL names none. */
+    /** The service that the URL names, as {@code namespace##group@@name}. */
     public String service() {
-        return parameters.getOrDefault("serviceName", "").replaceFirst(".*@@", "");
+        String name = parameters.getOrDefault("serviceName", "");
+        String group = parameters.getOrDefault("groupName", "");
+        return (namespace().isEmpty() ? "public" : namespace())
+                + "##"
+                + (name.contains("@@")
+                        ? name
+                        : (group.isEmpty() ? "DEFAULT_GROUP" : group) + "@@" + name);
     }
 
     /** Whether the server did what was asked. An absent config is an ordinary answer. */

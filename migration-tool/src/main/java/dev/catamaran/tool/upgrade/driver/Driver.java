@@ -313,7 +313,11 @@ public final class Driver {
                 job.clear(Mark.BEGAN);
                 return Outcome.UNCONFIRMED;
             }
-            StepResult result = result(step, take(step) + Outage.describe(job) + watcher.endStep());
+            String summary = take(step) + Outage.describe(job);
+            String gaps = watcher.endStep();
+            // a single server's outage includes them, and a resumed run has watched only a part
+            boolean included = file.way() == Way.SINGLE && job.has(Mark.OUTAGE);
+            StepResult result = result(step, included ? summary : summary + gaps);
             // a rollback may follow a step that failed with any node out of service
             returnToService(
                     job.progress().rollback() && i == steps.size() - 1

@@ -2,6 +2,7 @@ package dev.catamaran.tool.upgrade.impact;
 
 import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toSet;
 
 import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.tool.release.BehaviorChange;
@@ -11,8 +12,10 @@ import dev.catamaran.tool.upgrade.plan.CheckResult;
 import dev.catamaran.tool.upgrade.plan.Client;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -24,9 +27,13 @@ import java.util.regex.Pattern;
 public record BehaviorImpact(BehaviorChange change, String target, Usage usage) {
 
     CheckResult judge() {
+        Set<List<String>> repaired =
+                matching(change.unless(), usage.calls()).stream()
+                        .map(BehaviorImpact::callerAndService)
+                        .collect(toSet());
         List<LoggedCall> calls =
                 matching(change.calls(), usage.calls()).stream()
-                        .filter(one -> !isRepaired(one))
+                        .filter(one -> !repaired.contains(callerAndService(one)))
                         .toList();
         List<String> evidence = new ArrayList<>();
         if (!calls.isEmpty()) {
@@ -119,22 +126,51 @@ public record BehaviorImpact(BehaviorChange change, String target, Usage usage) 
         return value.matches("\\d{1,18}") ? Long.parseLong(value) : standard;
     }
 
-    /** Whether the same caller also sends the call that prevents the harm, for the same service. */
-    private boolean isRepaired(LoggedCall call) {
-        return matching(change.unless(), usage.calls()).stream()
-                .anyMatch(
-                        other ->
-                                other.address().equals(call.address())
-                                        && other.service().equals(call.service()));
+    private static List<String> callerAndService(LoggedCall call) {
+        return List.of(call.address(), call.service());
     }
 
-    private static List<LoggedCall> matching(Pattern pattern, List<LoggedCall> calls) {
-        return calls.stream().filter(call -> pattern.matcher(call.text()).find()).toList();
+    private List<LoggedCall> matching(Pattern pattern, List<LoggedCall> calls) {
+        Set<List<Object>> kinds = new HashSet<>();
+        usage.instances().forEach(one -> kinds.add(List.of(one.service().text(), one.ephemeral())));
+        calls.stream()
+                .filter(BehaviorImpact::registers)
+                .forEach(one -> kinds.add(List.of(one.service(), isEphemeral(one))));
+        return calls.stream()
+                .filter(
+                        call -> {
+                            boolean mixes =
+                                    registers(call)
+                                            && kinds.contains(
+                                                    List.of(call.service(), !isEphemeral(call)));
+                            return pattern.matcher(call.text() + (mixes ? " other-kind=true" : ""))
+                                    .find();
+                        })
+                .toList();
+    }
+
+    private static boolean registers(LoggedCall call) {
+        return call.method().equals("POST")
+                && call.path().endsWith("/instance")
+                && call.wasServed()
+                && call.parameters().containsKey("serviceName");
+    }
+
+    private static boolean isEphemeral(LoggedCall call) {
+        return !"false".equals(call.parameters().get("ephemeral"));
     }
 
     private static String describe(List<LoggedCall> calls) {
         List<String> routes = calls.stream().map(CallerImpact::route).distinct().sorted().toList();
-        return "%s is called by %s"
-                .formatted(String.join(" or ", routes), LoggedCall.describeCallers(calls));
+        Set<String> services =
+                calls.stream()
+                        .filter(call -> call.parameters().containsKey("serviceName"))
+                        .map(LoggedCall::service)
+                        .collect(toSet());
+        return "%s is called %sby %s"
+                .formatted(
+                        String.join(" or ", routes),
+                        services.isEmpty() ? "" : "for " + Baseline.some(services) + " ",
+                        LoggedCall.describeCallers(calls));
     }
 }

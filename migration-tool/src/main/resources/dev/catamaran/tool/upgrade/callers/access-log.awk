@@ -10,7 +10,7 @@ BEGIN {
     context = ENVIRON["CONTEXT"]
     addAll("tenant namespaceId namespace", namespaces)
     addAll("dataId group groupName tag serviceName clusters clusterName healthyOnly pageNo pageSize", readParameters)
-    addAll("serviceName clusterName", namingParameters)
+    addAll("serviceName groupName clusterName", namingParameters)
     # The values of these select a handler or a behaviour, so each value has a ring of its own.
     addAll("search show beta export exportV2 import clone delType checkNamespaceIdExist withInstances", flags)
     addAll("enabled enable ephemeral healthy weight", namingFlags)
@@ -26,7 +26,7 @@ function userAgent(text) {
     # These two HTTP libraries pose as browsers.
     if (index(text, "PowerShell")) return "PowerShell"
     if (index(text, "Hutool")) return "Hutool"
-    if (!match(text, /[ "](Catamaran|Nacos-[A-Za-z#+-]+(:v?[0-9.]+)?|[A-Za-z][A-Za-z_-]*\/v?[0-9]+\.[0-9.]+)/)) return ""
+    if (!match(text, /[ "](Catamaran|Nacos-[A-Za-z#+-]+(:v?[0-9.]+)?|[A-Za-z][A-Za-z_-]*\/v?[0-9][0-9.]*)/)) return ""
     return substr(found(1, text), 2, 60)
 }
 

@@ -204,13 +204,13 @@ class AccessLogTest {
         for (int i = 0; i < 200; i++) {
             text.append(line(edit + i + "&enabled=true", 200, " curl/8.1 -"));
         }
-        text.append(line("GET /nacos/v1/ns/service?serviceName=absent", 500, " curl/8.1 -"));
+        text.append(line("GET /nacos/v1/ns/service?serviceName=absent", 500, " deploy/1 -"));
 
         assertThat(read(busyBox, text.toString()).calls())
                 .map(LoggedCall::text)
                 .contains(
                         "PUT /v1/ns/instance {enabled=false, serviceName=rare} 200 curl/8.1",
-                        "GET /v1/ns/service {serviceName=absent} 500 curl/8.1");
+                        "GET /v1/ns/service {serviceName=absent} 500 deploy/1");
         assertThat(output).doesNotContain("SECRET");
     }
 

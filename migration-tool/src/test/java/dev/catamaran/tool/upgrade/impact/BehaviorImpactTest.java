@@ -43,7 +43,7 @@ class BehaviorImpactTest {
         "offline-flag-kept, 2.5.2, PUT /v1/ns/instance?serviceName=shop&enabled=false, curl/8",
         "offline-flag-kept, 2.5.2, PUT /v1/ns/instance?serviceName=shop&enabled=true&weight=0.0,"
                 + " curl/8",
-        "offline-flag-kept, 2.5.2, PUT /v1/ns/instance, python-requests/2.3",
+        "offline-flag-kept, 2.5.2, PUT /v1/ns/instance, ''",
         "service-made-persistent, 2.5.2, POST /v1/ns/service?serviceName=coupons, GuzzleHttp/7",
         "list-field-gone, 2.5.2, GET /v1/ns/instance/list?serviceName=stock,"
                 + " Nacos-Go-Client:v1.0.1",
@@ -77,7 +77,7 @@ class BehaviorImpactTest {
         assertThat(findings("1.4.3", "2.5.2")).containsExactly("offline-flag-kept");
         assertThat(findings("2.2.3", "2.5.2")).as("2.2 behaves so already").isEmpty();
 
-        call("PUT /v1/ns/instance?serviceName=G@@shop&enabled=true", 200, "curl/8");
+        call("PUT /v1/ns/instance?serviceName=DEFAULT_GROUP@@shop&enabled=true", 200, "curl/8");
         assertThat(findings("1.4.3", "2.5.2")).isEmpty();
         assertThat(shown("1.4.3", "2.5.2")).contains("stays offline");
     }
@@ -90,6 +90,21 @@ class BehaviorImpactTest {
 
         assertThat(findings("1.4.3", "2.5.2")).isEmpty();
         assertThat(shown("1.4.3", "2.5.2")).contains("GET /v1/ns/service is called", "400 or 404");
+    }
+
+    @Test
+    void aLoggedRegistrationOfTheOtherKindBlocksThoughItsInstanceHasGone() {
+        register("A", Map.of());
+        call("POST /v1/ns/instance?serviceName=orders&ephemeral=false", 200, "curl/8");
+        assertThat(findings("1.4.3", "2.5.2")).as("another group").isEmpty();
+
+        call("POST /v1/ns/instance?serviceName=orders&groupName=G&ephemeral=false", 200, "curl/8");
+        assertThat(findings("1.4.3", "2.5.2")).containsExactly("service-kinds-mixed");
+
+        instances.clear();
+        assertThat(findings("1.4.3", "2.5.2")).isEmpty();
+        call("POST /v1/ns/instance?serviceName=G@@orders", 200, JAVA);
+        assertThat(findings("1.4.3", "2.5.2")).containsExactly("service-kinds-mixed");
     }
 
     @Test
@@ -144,7 +159,7 @@ class BehaviorImpactTest {
         call("GET /v1/ns/instance/list?serviceName=a", 200, JAVA);
         call("GET /v1/ns/service/list?groupName=G", 200, JAVA);
         call("GET /v1/ns/operator/metrics", 200, JAVA);
-        call("GET /v1/cs/configs?dataId=a&group=G", 404, JAVA);
+        call("GET /v1/cs/configs?dataId=a&group=G", 200, "Java/1.8.0");
         call("POST /v1/cs/configs/listener", 200, JAVA);
         call("POST /v1/auth/users/login", 200, JAVA);
         call("GET /actuator/prometheus", 200, "Prometheus/2.4");
