@@ -8,6 +8,8 @@ import java.util.regex.Pattern;
 /** The verdicts of {@code calls/reviews.txt}. The first that matches a difference applies. */
 public final class Reviews {
     /**
+     * A verdict.
+     *
      * @param name for a harmful difference, its name in {@code behavior-changes.yaml}
      * @param differences each matches the whole text of the differences that were reviewed
      */

@@ -1,6 +1,7 @@
 package dev.catamaran.it.calls;
 
 import dev.catamaran.tool.live.Parallel;
+import dev.catamaran.tool.upgrade.Ticker;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
@@ -56,7 +57,8 @@ public final class Runner {
                 sent += Parallel.map(open, THREADS, this::advance).size();
                 open = open.stream().filter(one -> !hasEnded(one)).toList();
                 if (!open.isEmpty()) {
-                    Thread.sleep(settle.toMillis());
+                    // there is no condition to await, since the next answer is what is measured
+                    Ticker.SYSTEM.pause(settle);
                 }
             }
         }
