@@ -11,7 +11,9 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -39,6 +41,7 @@ final class RemoteServer implements Server, AutoCloseable {
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final Map<String, GrpcConnection> connections = new HashMap<>();
+    private final List<GrpcConnection> retired = new ArrayList<>();
     private final String address;
     private final boolean hasGrpc;
 
@@ -109,11 +112,15 @@ final class RemoteServer implements Server, AutoCloseable {
 
     /** The server has closed an idle connection, since it did not answer the server's probe. */
     private synchronized void forget(String module, GrpcConnection dropped) {
-        connections.remove(module, dropped);
+        if (connections.remove(module, dropped)) {
+            // other threads may still have calls on it
+            retired.add(dropped);
+        }
     }
 
     @Override
     public synchronized void close() {
         connections.values().forEach(GrpcConnection::close);
+        retired.forEach(GrpcConnection::close);
     }
 }
