@@ -4,8 +4,9 @@ ARG BASE=eclipse-temurin:17-jre
 FROM ${BASE}
 LABEL org.opencontainers.image.title="Catamaran" org.opencontainers.image.version="0.4.0"
 
-# health checks that were written for Nacos call curl
-RUN command -v curl || { apt-get update && apt-get install -y --no-install-recommends curl && rm -rf /var/lib/apt/lists/*; }
+# health checks that were written for Nacos call curl, and the packet filter on Kubernetes needs nft and ip
+RUN command -v curl && command -v nft && command -v ip || \
+    { apt-get update && apt-get install -y --no-install-recommends curl nftables iproute2 && rm -rf /var/lib/apt/lists/*; }
 
 ADD target/catamaran-*.tar.gz /opt/
 COPY release/docker-entrypoint.sh /home/nacos/bin/docker-startup.sh

@@ -48,7 +48,14 @@ jobs:
             curl -fsSLO --retry 3 "https://github.com/alibaba/nacos/releases/download/$version/nacos-server-$version.tar.gz"
           done
           if [[ $setup != hosts-* ]]; then
-            git clone --depth 1 --branch "v$from" https://github.com/nacos-group/nacos-docker "nacos-docker/$from"
+            # before 1.4.3, neither nacos-docker's branches nor its images have the "v"
+            name=v$from
+            if dpkg --compare-versions "$from" lt 1.4.3; then
+              name=$from
+              docker pull "nacos/nacos-server:$from"
+              docker tag "nacos/nacos-server:$from" "nacos/nacos-server:v$from"
+            fi
+            git clone --depth 1 --branch "$name" https://github.com/nacos-group/nacos-docker "nacos-docker/$from"
           fi
 
       - name: Install the programs of the test hosts

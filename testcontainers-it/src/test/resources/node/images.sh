@@ -14,7 +14,7 @@ set -euo pipefail
 
 PROGRAMS="bash dash curl tar gzip grep sed awk find hostname locale getent env cat ls cp mv rm mkdir
     ln chmod touch sleep tr head tail cut sort wc readlink dirname basename date nohup stat id uname
-    du df mktemp nice true false test tee timeout sync flock base64 setsid"
+    du df mktemp nice true false test tee timeout sync flock base64 setsid dd sha256sum truncate"
 SYSTEM_PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
 
 fail() { echo "images.sh: $*" >&2; exit 1; }
@@ -36,7 +36,7 @@ add_system() {
     mkdir -p "$root"/{etc,home,opt,root,usr/bin,usr/lib,usr/lib64}
     mkdir -m 1777 "$root/tmp"
     ln -s usr/bin usr/lib usr/lib64 "$root"
-    for name in $PROGRAMS; do cp -L "$(PATH=/usr/bin:/bin type -P "$name")" "$root/usr/bin/"; done
+    for name in $PROGRAMS; do cp -L "$(PATH=/usr/bin:/bin:/usr/sbin:/sbin type -P "$name")" "$root/usr/bin/"; done
     # Nacos's operator starts a server only once its peers answer a ping
     if name=$(type -P ping || type -P busybox); then cp -L "$name" "$root/usr/bin/ping"; fi
     # RocksDB and Netty bring native libraries in their jars, which need these, and so does MySQL 5.7
@@ -68,7 +68,8 @@ save() {
 }
 
 make_java() {
-    add_system
+    # Catamaran's image needs these, and cannot install them without a network
+    PROGRAMS+=" nft ip" add_system
     ln -s dash "$root/usr/bin/sh"
     add_java "$1" /opt/java
     save localhost/java:17 "\"Env\":[\"PATH=/opt/java/bin:$SYSTEM_PATH\",\"JAVA_HOME=/opt/java\",\"LANG=C.UTF-8\"]"

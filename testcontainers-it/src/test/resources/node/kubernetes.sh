@@ -6,6 +6,7 @@
 #   deployment   one server on MySQL without a claim, with its variables from a ConfigMap
 #   actuator     a StatefulSet with claims, and probes of /nacos/actuator/health
 #   operator     a StatefulSet as Nacos's operator leaves it once it is stopped
+# With the option "hostile", the chart or StatefulSet runs on the cluster of hostile.sh.
 . "$(dirname "$0")/common.sh"
 
 PEER_FINDER=localhost/nacos-peer-finder-plugin
@@ -66,6 +67,18 @@ adapt() {
     done
 }
 
+hostile() { ! has hostile || run "$here/hostile.sh" "$1" "$dir/node"; }
+
+# Makes the pods of a manifest or a chart's template pull at every start, sleep before they stop, and
+# wait for the load balancer.
+harden() {
+    has hostile || { cat && return; }
+    sed -E '/^ {10}imagePullPolicy:/d
+        s/^ {10}image: .*/&\n          imagePullPolicy: Always/
+        s/^ {10}ports:/          lifecycle: {preStop: {exec: {command: [sleep, "15"]}}}\n&/
+        s/^ {6}containers:/      readinessGates: [{conditionType: example.com\/balancer}]\n&/'
+}
+
 start_quick_start() {
     sed "s|nacos/nacos-server:latest|$old|; s/\.default\.svc/.$namespace.svc/g; /^ *affinity:/,/topologyKey:/d" \
         "$NACOS_K8S/deploy/nacos/nacos-quick-start.yaml" >"$dir/nacos.yaml"
@@ -79,8 +92,11 @@ start_chart() {
     local n plugin=nacos/nacos-peer-finder-plugin
     for n in 0 1 2; do add_volume "data-$n"; done
     is_given || { plugin=$PEER_FINDER && with_builder load_peer_finder; }
+    hostile publish
     cp -r "$NACOS_K8S/helm" "$dir/chart"
     adapt "$dir/chart/templates/statefulset.yaml"
+    harden <"$dir/chart/templates/statefulset.yaml" >"$dir/nacos.yaml"
+    mv "$dir/nacos.yaml" "$dir/chart/templates/statefulset.yaml"
     run helm install nacos "$dir/chart" --server-side=false -f - "$@" >/dev/null <<END
 namespace: $namespace
 global: {mode: cluster}
@@ -157,6 +173,7 @@ spec:
         - name: nacos
           image: $old
           ports: [{name: client, containerPort: 8848}, {name: rpc, containerPort: 9848}]
+          resources: {requests: {cpu: 400m}}
           volumeMounts: [{name: db, mountPath: /home/nacos/data}]
           env:
 END
@@ -176,7 +193,7 @@ actuator_manifest() {
 END
 }
 
-start_actuator() { actuator_manifest | run kubectl apply -f -; }
+start_actuator() { actuator_manifest | harden | run kubectl apply -f -; }
 
 # The start wrapper is read from the operator's source.
 start_operator() {
@@ -200,7 +217,8 @@ END
 remove_example() { run kubectl delete namespace catamaran-it; }
 
 up() {
-    local n
+    local n container=''
+    ! has hostile || container=nacos
     "$here/node.sh" up "$dir/node" kubernetes
     namespace=default
     if is_given; then
@@ -215,8 +233,11 @@ up() {
     load_nacos_images
     [ "$example" = standalone ] || start_database
     add_volume driver
+    hostile start
     "start_${example//-/_}"
-    has single || for n in 0 1 2; do await_server "nacos-$n" run kubectl exec "nacos-$n" --; done
+    has single || for n in 0 1 2; do await_server "nacos-$n" run kubectl exec "nacos-$n" ${container:+-c "$container"} --; done
+    hostile fill
 }
 
 main
+[ "$verb" != catamaran ] || hostile publish

@@ -202,6 +202,7 @@ END
         --tls-cert-file cert.pem --tls-private-key-file key.pem --client-ca-file cert.pem \
         --kubelet-client-certificate cert.pem --kubelet-client-key key.pem \
         --kubelet-preferred-address-types InternalIP --service-account-issuer https://kubernetes.default.svc \
+        --feature-gates MutatingAdmissionPolicy=true --runtime-config admissionregistration.k8s.io/v1beta1=true \
         --service-account-key-file cert.pem --service-account-signing-key-file key.pem
     wait_for 300 "the API server" kubectl get --raw /readyz
     daemon kube-scheduler --kubeconfig kubeconfig --secure-port 0 --leader-elect=false

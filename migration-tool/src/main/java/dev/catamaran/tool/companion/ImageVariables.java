@@ -27,6 +27,16 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public final class ImageVariables {
 
+    /** The start script of 3.x demands these variables, and prints their values to the log. */
+    public static final List<String> TRACED =
+            List.of("NACOS_AUTH_TOKEN", "NACOS_AUTH_IDENTITY_KEY", "NACOS_AUTH_IDENTITY_VALUE");
+
+    /** Begins the name of the variable that has the real value of a {@link #TRACED} one. */
+    public static final String PRIVATE = "PRIVATE_";
+
+    /** The value of a traced variable. Nacos would refuse it as a token secret. */
+    public static final String PLACEHOLDER = "unused";
+
     private static final String AUTH = "nacos.core.auth.";
     private static final String BASE_DIR = "server.tomcat.basedir";
     private static final String PLATFORM = "spring.datasource.platform";
@@ -236,9 +246,15 @@ public final class ImageVariables {
         Map<String, String> references =
                 hasAllMounts ? mounted.removeFrom(settings, nacos3) : Map.of();
         VARIABLE_OF_KEY.forEach(
-                (key, variable) ->
-                        Optional.ofNullable(settings.replace(key, "${" + variable + "}"))
-                                .ifPresent(value -> variables.put(variable, value)));
+                (key, usual) -> {
+                    boolean isTraced = nacos3 && TRACED.contains(usual);
+                    String variable = isTraced ? PRIVATE + usual : usual;
+                    String value = settings.replace(key, "${" + variable + "}");
+                    if (value != null) {
+                        variables.put(usual, PLACEHOLDER);
+                        variables.put(variable, value);
+                    }
+                });
         Matcher url = SIMPLE_URL.matcher(settings.getOrDefault("db.url.0", ""));
         if (url.matches()) {
             for (int i = 0; i < URL_PARTS.size(); i++) {

@@ -113,6 +113,14 @@ public abstract class ScenarioContract {
         assertThat(play(row, Optional.of(fault), platform -> platform).hasStruck()).isTrue();
     }
 
+    /** Runs a scenario without a fault, on a set-up that a test has changed. */
+    protected void passes(Way way, Direction direction, String from, String to) throws Exception {
+        play(
+                new Scenario(name(), way, direction, from, to),
+                Optional.empty(),
+                platform -> platform);
+    }
+
     /** Upgrades the single server of a set-up that a test has changed. */
     protected Driver.Result upgradeSingleServer() throws Exception {
         ScenarioRun run =

@@ -303,6 +303,7 @@ abstract class ClusterRun {
                                 },
                                 command.toArray(String[]::new))
                         .text();
+        long tookMs = System.currentTimeMillis() - from;
         softly.assertThat(probedInJraft).as("probed in JRAFT").isEqualTo(row.isStaged());
         softly.assertThat(output.contains("undoing")).as("a step was undone").isFalse();
         if (row.has("kill")
@@ -319,7 +320,8 @@ abstract class ClusterRun {
         if (row.has("no-miss")) {
             Judge.missed(figures().since(preflightEnded.get()), 0).forEach(softly::fail);
         }
-        if (row.hasNginx()) {
+        note("the upgrade took %d s".formatted(tookMs / 1000));
+        if (row.hasNginx() || (row.has("hostile") && row.isStaged())) {
             Figures firstJob = figures().since(from).before(rollBegan.get());
             figures().since(from).failedCalls().forEach(call -> note("failed call: " + call));
             addToMatrix("the first job", firstJob);

@@ -73,6 +73,25 @@ record ContainerNode(Path folder) {
         }
     }
 
+    /** Hard-links the output of each Kubernetes container into the target. */
+    void linkPodOutput(Path target) throws IOException {
+        for (Path pod : list(folder.resolve("var-log/pods"))) {
+            try {
+                for (Path container : list(pod)) {
+                    for (Path log : list(container)) {
+                        Path link = target.resolve(pod.getParent().relativize(log));
+                        if (Files.notExists(link)) {
+                            Files.createDirectories(link.getParent());
+                            Files.createLink(link, log);
+                        }
+                    }
+                }
+            } catch (NoSuchFileException removed) {
+                // the pod has just been deleted
+            }
+        }
+    }
+
     private static List<Path> list(Path folder) throws IOException {
         try (Stream<Path> entries = Files.list(folder)) {
             return entries.toList();

@@ -1,15 +1,19 @@
 package dev.catamaran.it.upgrade;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.catamaran.history.instances.Recording;
 import dev.catamaran.it.report.Witness;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -65,7 +69,11 @@ abstract class ContainerSetup extends ClusterRun {
         variables.put("NODE_" + givenBy.toUpperCase(Locale.ROOT), property(givenBy, ""));
         variables.put("RELEASES", String.join(" ", row.releases()));
         variables.put(
-                "OPTIONS", row.way() + " " + row.direction() + (row.has("small") ? " small" : ""));
+                "OPTIONS",
+                Stream.concat(
+                                Stream.of(row.way(), row.direction()),
+                                Stream.of("small", "hostile").filter(row::has))
+                        .collect(Collectors.joining(" ")));
         variables.put("SETTINGS", String.join(" ", row.settings()));
         variables.put("NACOS_DOCKER", Supplies.path("catamaran.it.nacos-docker", "").toString());
         chooseImages();
@@ -225,6 +233,31 @@ abstract class ContainerSetup extends ClusterRun {
     @Override
     List<Path> filesWithoutSecrets() throws IOException {
         Path workspace = driver.folder().resolve(WORKSPACE);
-        return filesIn(driver.folder()).stream().filter(one -> !one.startsWith(workspace)).toList();
+        // the containers' own output, without the files that Nacos writes
+        Stream<Path> output =
+                filesIn(logs()).stream()
+                        .filter(
+                                one ->
+                                        one.getParent().equals(logs())
+                                                || one.startsWith(podOutput()));
+        return Stream.concat(
+                        filesIn(driver.folder()).stream().filter(one -> !one.startsWith(workspace)),
+                        output)
+                .toList();
+    }
+
+    /** The folder with the output of every container that Kubernetes has run. */
+    Path podOutput() {
+        return logs().resolve("pods");
+    }
+
+    @Override
+    Map<String, String> secrets() throws IOException {
+        Map<String, String> secrets = new HashMap<>(super.secrets());
+        // later releases get the secret of earlier ones in this form
+        secrets.put(
+                "the encoded token secret",
+                Base64.getEncoder().encodeToString(TOKEN_SECRET.substring(0, 18).getBytes(UTF_8)));
+        return secrets;
     }
 }

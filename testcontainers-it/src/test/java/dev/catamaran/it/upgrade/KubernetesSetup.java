@@ -23,9 +23,20 @@ final class KubernetesSetup extends ContainerSetup {
         variables.put("NACOS_K8S", Supplies.path("catamaran.it.nacos-k8s", "").toString());
         if (!given) {
             Supplies.requireRootAnd(
-                    "kubelet", "kube-apiserver", "kubectl", "etcd", "coredns", "helm", "conntrack");
+                    "kubelet",
+                    "kube-apiserver",
+                    "kubectl",
+                    "etcd",
+                    "coredns",
+                    "helm",
+                    "conntrack",
+                    "nft");
+            if (row.has("hostile")) {
+                Supplies.requireRootAnd("docker-registry");
+            }
             return;
         }
+        Supplies.assume(!row.has("hostile"), row + " needs the harness's own node");
         variables.put("NODE_KUBECONFIG", Supplies.path("catamaran.it.kubeconfig", "").toString());
         for (String image : List.of("nacos-image", "catamaran-image", "mysql-image")) {
             if (property(image, "").isEmpty()) {
@@ -43,6 +54,7 @@ final class KubernetesSetup extends ContainerSetup {
             // a pod's logs go with the pod, and a lost write could not be traced without them
             background.repeat(
                     Duration.ofSeconds(2), () -> node.linkPodLogs(logs().resolve("containers")));
+            background.repeat(Duration.ofSeconds(2), () -> node.linkPodOutput(podOutput()));
         }
         if (row.has("cluster-ip")) {
             node.shell("kubectl rollout status statefulset/nacos --timeout=10m");
@@ -118,6 +130,12 @@ final class KubernetesSetup extends ContainerSetup {
         softly.assertThat(node.shell("kubectl get jobs,roles,pdb,configmaps,statefulsets -o name"))
                 .as("what the driver leaves")
                 .doesNotContain("upgrade", "companion");
+        if (row.has("hostile")) {
+            softly.assertThat(node.folder().resolve("log/hostile.log"))
+                    .content()
+                    .contains("the registry is off");
+            deleteEveryPod();
+        }
         if (row.has("final-files")) {
             switch (example) {
                 case "chart" -> upgradeTheRelease();
@@ -125,6 +143,39 @@ final class KubernetesSetup extends ContainerSetup {
                 default -> applyTheFinalManifest();
             }
         }
+    }
+
+    /** The pods must be those that the driver left, and each must return as the new release. */
+    private void deleteEveryPod() throws IOException {
+        // a plain restart may lose a write, which is not the driver's doing
+        endWrites();
+        audit();
+        softly.assertThat(
+                        node.run(
+                                "kubectl",
+                                "get",
+                                "statefulset/nacos",
+                                "-o=jsonpath={.spec.updateStrategy.type} {.status.updatedReplicas}"
+                                        + " {..containers[*].imagePullPolicy}"))
+                .as("the StatefulSet's strategy, its current pods and its pull policy")
+                .isEqualTo("RollingUpdate 3 Always");
+        for (int n = 0; n < servers().size(); n++) {
+            note("deleting the pod nacos-" + n);
+            node.shell(
+                    """
+                    kubectl delete pod nacos-%1$d
+                    until kubectl get pod nacos-%1$d; do sleep 1; done
+                    kubectl wait pod nacos-%1$d --for=condition=Ready --timeout=5m
+                    """
+                            .formatted(n));
+            awaitRoute(
+                    servers().get(n),
+                    row.last().startsWith("3.")
+                            ? "/nacos/v3/admin/core/state/readiness"
+                            : "/nacos/v1/console/health/readiness");
+        }
+        assertRelease(row.last());
+        audit();
     }
 
     /** Does not wait, because the driver must not have ended before this holds. */
@@ -190,10 +241,10 @@ final class KubernetesSetup extends ContainerSetup {
                 for pod in nacos-0 nacos-1 nacos-2; do
                     kubectl logs --all-containers $pod >$pod.log 2>&1 || true
                     mkdir $pod
-                    kubectl exec $pod -- tar -c logs | tar -x -C $pod || true
+                    kubectl exec $pod %s -- tar -c logs | tar -x -C $pod || true
                 done
                 """
-                        .formatted(logs()));
+                        .formatted(logs(), row.has("hostile") ? "-c nacos" : ""));
     }
 
     /** While a server is stopped. The command on the operator's machine must not notice. */
@@ -248,7 +299,7 @@ final class KubernetesSetup extends ContainerSetup {
         driver.expect(
                 0,
                 when(
-                        "start-catamaran (nacos-\\d).*waiting until Nacos has",
+                        "start-catamaran (nacos-\\d).*waiting until Nacos",
                         "kubectl delete pod $1",
                         done),
                 "upgrade",

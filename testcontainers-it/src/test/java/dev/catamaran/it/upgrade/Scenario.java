@@ -40,7 +40,7 @@ public record Scenario(
                     case "docker" -> "final-files|example=hosts";
                     case "compose" -> "final-files|example=cluster-hostname";
                     case "kubernetes" ->
-                            "final-files|faults|cluster-ip|example=(quick-start|deployment|actuator|operator)";
+                            "final-files|faults|cluster-ip|hostile|example=(quick-start|deployment|actuator|operator)";
                     case "commands" -> "";
                     default -> throw new IllegalArgumentException(id + ": unknown set-up " + setup);
                 };

@@ -223,13 +223,20 @@ final class UpgradeInitCommand implements Callable<Integer> {
         String count =
                 file.nodes().size() == 1 ? "a single server" : file.nodes().size() + " nodes";
         String next = inContainers || ssh != null ? "Read it" : "Adapt its commands";
+        List<String> lines = new ArrayList<>(file.notes());
+        lines.add("Wrote %s with %s. %s, then run:".formatted(out, count, next));
+        lines.add("  catamaran upgrade check " + out);
         return new Replies(spec, json)
                 .done(
-                        List.of(
-                                "Wrote %s with %s. %s, then run:".formatted(out, count, next),
-                                "  catamaran upgrade check " + out),
+                        lines,
                         List.of(),
-                        Map.of("file", out.toString(), "nodes", file.nodes()));
+                        Map.of(
+                                "file",
+                                out.toString(),
+                                "nodes",
+                                file.nodes(),
+                                "notes",
+                                file.notes()));
     }
 
     private String thenLine(boolean inContainers, List<Finding> findings) {

@@ -195,6 +195,13 @@ final class ComposeModel {
         return copy;
     }
 
+    /** Has a service start from the image that the engine has, whatever the registry does. */
+    ComposeModel withLocalImage(String service) {
+        ComposeModel copy = copy();
+        copy.edit(service).remove("pull_policy");
+        return copy;
+    }
+
     /** Gives a service another image, and lays variables over its own. */
     ComposeModel withImage(String service, String image, Map<String, String> variables) {
         ComposeModel copy = copy();

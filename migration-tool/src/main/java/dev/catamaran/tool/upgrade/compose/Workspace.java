@@ -83,7 +83,7 @@ record Workspace(Path base, Compose compose, Optional<Node> companion) {
         ComposeModel model = model();
         for (Map.Entry<String, String> node : compose.services().entrySet()) {
             String service = node.getValue();
-            model = model.withDataVolume(service);
+            model = model.withDataVolume(service).withLocalImage(service);
             if (stage == Stage.CATAMARAN) {
                 model = model.withGrpcPorts(service, member(node.getKey()).port());
                 Map<String, String> variables =

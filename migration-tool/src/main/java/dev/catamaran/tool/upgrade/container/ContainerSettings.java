@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -141,15 +142,39 @@ public record ContainerSettings(
     Optional<String> secretVariablesNote() {
         List<String> names =
                 nacos2.entrySet().stream()
-                        .filter(one -> !one.getValue().isEmpty())
+                        .filter(
+                                one ->
+                                        !List.of("", ImageVariables.PLACEHOLDER)
+                                                .contains(one.getValue()))
                         .map(Map.Entry::getKey)
                         .filter(name -> name.matches(SECRET_VARIABLE))
-                        .filter(name -> !process.environment().containsKey(name))
+                        .filter(
+                                name ->
+                                        !process.environment()
+                                                .containsKey(
+                                                        name.replace(ImageVariables.PRIVATE, "")))
                         .toList();
         String note = "the target gets secrets in the variables %s, which docker inspect shows.";
         return names.isEmpty()
                 ? Optional.empty()
                 : Optional.of(SecurityNotes.PREFIX + note.formatted(names));
+    }
+
+    /** Names the secrets on the server's command line, which every image's start script prints. */
+    private Optional<String> tracedOptionsNote() {
+        List<String> keys =
+                Stream.of(process.command().options(), process.command().arguments())
+                        .flatMap(options -> options.keySet().stream())
+                        .filter(key -> key.matches("(?i).*(password|secret|identity\\.value).*"))
+                        .sorted()
+                        .toList();
+        String note =
+                "the start scripts of the old and the new image print %s to the container's log,"
+                    + " because they are Java options. Move them to variables or a mounted file,"
+                    + " and change them.";
+        return keys.isEmpty()
+                ? Optional.empty()
+                : Optional.of(SecurityNotes.PREFIX + note.formatted(keys));
     }
 
     public Optional<String> mountedFilesNote(List<String> mounts) {
@@ -222,7 +247,12 @@ public record ContainerSettings(
         JsonMapper json = JsonMapper.shared();
         nodes.forEach(
                 (at, node) -> reports.put(at, json.convertValue(node.report, NodeSettings.class)));
-        return NodeSettings.judge(reports, hasLogin, toNacos3, accepted);
+        List<String> notes =
+                nodes.values().stream()
+                        .flatMap(node -> node.tracedOptionsNote().stream())
+                        .distinct()
+                        .toList();
+        return NodeSettings.judge(reports, hasLogin, toNacos3, accepted).withNotes(notes);
     }
 
     /** Whether there are readings, and servers can be started from all of them. */

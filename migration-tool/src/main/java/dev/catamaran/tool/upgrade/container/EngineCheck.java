@@ -123,7 +123,7 @@ public abstract class EngineCheck {
         String contextPath = first.orElseThrow().contextPath();
         AccessLog.Source logs =
                 node -> requireNonNull(shells.get(node)).text(AccessLogScript.of(contextPath));
-        return way.settings(companion, contextPath, via, true)
+        return way.settings(companion, contextPath, via)
                 + DelayWrites.setting(way, List.copyOf(shells.keySet()), logs);
     }
 

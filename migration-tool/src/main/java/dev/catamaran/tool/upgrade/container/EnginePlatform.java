@@ -26,6 +26,8 @@ import dev.catamaran.tool.upgrade.platform.ServerRole;
 import dev.catamaran.tool.upgrade.platform.TrialClient;
 import dev.catamaran.tool.upgrade.process.CommandProcess.Input;
 import dev.catamaran.tool.upgrade.process.CommandProcess.Output;
+import dev.catamaran.tool.upgrade.settings.ScriptedSettings;
+import dev.catamaran.tool.upgrade.settings.SettingsControl;
 import dev.catamaran.tool.upgrade.traffic.AccessLogScript;
 import dev.catamaran.tool.upgrade.traffic.Bash;
 import dev.catamaran.tool.upgrade.traffic.PacketFilter;
@@ -435,6 +437,11 @@ public abstract class EnginePlatform implements ServerControl {
     @Override
     public TrafficControl traffic() {
         return new PacketFilter(file, new ContainerNetworks(file, this));
+    }
+
+    @Override
+    public SettingsControl settingsControl() {
+        return ScriptedSettings.inContainers(new ContainerNetworks(file, this)::shell);
     }
 
     /** The data is copied, and a container is made and started. */

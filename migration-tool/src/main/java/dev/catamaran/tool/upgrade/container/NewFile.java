@@ -8,13 +8,23 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The text of an upgrade file that {@code upgrade init} has derived, and its nodes' addresses. */
-public record NewFile(String text, List<String> nodes) {
+/**
+ * An upgrade file that {@code upgrade init} has derived.
+ *
+ * @param notes what the operator must do before the check
+ */
+public record NewFile(String text, List<String> nodes, List<String> notes) {
 
     /** Reads a running deployment, and changes nothing. */
     public interface Source {
         /** The file's text, which counts only if no finding is added. */
         String text(List<Finding> findings) throws IOException, InterruptedException;
+
+        /** The same for a source that also has notes. */
+        default String text(List<Finding> findings, List<String> notes)
+                throws IOException, InterruptedException {
+            return text(findings);
+        }
 
         /** The finding for a deployment that cannot be read. */
         default Finding unreadable(IOException failure) {
@@ -33,9 +43,11 @@ public record NewFile(String text, List<String> nodes) {
             throws StepFailedException, InterruptedException {
         List<Finding> findings = new ArrayList<>(earlier);
         try {
-            String text = source.text(findings) + more;
+            List<String> notes = new ArrayList<>();
+            String text = source.text(findings, notes) + more;
             if (findings.isEmpty()) {
-                return new NewFile(text, UpgradeFileReader.parse("the new file", text).addresses());
+                return new NewFile(
+                        text, UpgradeFileReader.parse("the new file", text).addresses(), notes);
             }
         } catch (IOException e) {
             findings.add(source.unreadable(e));

@@ -3,6 +3,8 @@ package dev.catamaran.tool.upgrade.file;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The key {@code kubernetes} of an upgrade file.
@@ -14,6 +16,7 @@ import java.util.Set;
  * @param storageSize of each of them; empty for the default
  * @param dir gets the report and the final manifest; relative to the upgrade file
  * @param image the image of Catamaran
+ * @param podLabels for the pods that the driver adds, like {@code podAnnotations}
  */
 public record Kubernetes(
         String context,
@@ -25,7 +28,9 @@ public record Kubernetes(
         String storageSize,
         String dir,
         String image,
-        String nacos2Image)
+        String nacos2Image,
+        Map<String, String> podLabels,
+        Map<String, String> podAnnotations)
         implements Deployment {
 
     /** A name in Kubernetes. It becomes a part of URLs and of kubectl's arguments. */
@@ -42,7 +47,13 @@ public record Kubernetes(
                     "storage-size",
                     "dir",
                     "image",
-                    "nacos2-image");
+                    "nacos2-image",
+                    "pod-labels",
+                    "pod-annotations");
+
+    /** The key of a label or annotation. */
+    private static final String METADATA_KEY =
+            "([a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?/)?[A-Za-z0-9]([\\w.-]{0,61}[A-Za-z0-9])?";
 
     static Kubernetes read(YamlValue value, YamlValue listed, List<Node> nodes)
             throws InvalidFileException {
@@ -65,7 +76,11 @@ public record Kubernetes(
                                 keys, "storage-size", "[1-9]\\d{0,5}[MGT]i", "a size such as 20Gi"),
                         value.required("dir").path(),
                         value.required("image").image(),
-                        value.required("nacos2-image").image());
+                        value.required("nacos2-image").image(),
+                        metadata(
+                                keys.get("pod-labels"),
+                                "([A-Za-z0-9]([\\w.-]{0,61}[A-Za-z0-9])?)?"),
+                        metadata(keys.get("pod-annotations"), "(?s).*"));
         for (Node node : nodes) {
             if (!node.address().matches(read.workload + "-\\d+\\.[\\w.-]+:\\d+")
                     || !domain(node.address()).equals(domain(nodes.get(0).address()))) {
@@ -82,6 +97,25 @@ public record Kubernetes(
             throws InvalidFileException {
         YamlValue value = keys.get(key);
         return value == null || value.isNull() ? "" : value.text(form, expected);
+    }
+
+    private static Map<String, String> metadata(@Nullable YamlValue value, String form)
+            throws InvalidFileException {
+        Map<String, String> entries = new TreeMap<>();
+        if (value != null && !value.isNull()) {
+            for (Map.Entry<String, YamlValue> entry : value.map().entrySet()) {
+                if (!entry.getKey().matches(METADATA_KEY)) {
+                    throw entry.getValue()
+                            .wrong(
+                                    "Kubernetes does not allow this key. Write one such as"
+                                            + " example.com/team.");
+                }
+                entries.put(
+                        entry.getKey(),
+                        entry.getValue().text(form, "a value that Kubernetes allows here"));
+            }
+        }
+        return entries;
     }
 
     /** The pod of a node. */
@@ -117,6 +151,8 @@ public record Kubernetes(
                 storageSize,
                 dir,
                 image,
-                target);
+                target,
+                podLabels,
+                podAnnotations);
     }
 }

@@ -175,10 +175,8 @@ public final class UpgradeFileReader {
                     case "false", "no", "off" -> false;
                     default -> throw value.wrong("write true or false.");
                 };
-        if (on && deployment.filter(one -> !(one instanceof Kubernetes)).isEmpty()) {
-            throw value.wrong(
-                    "only the platforms hosts, compose and docker have a packet filter. Remove this"
-                            + " key.");
+        if (on && deployment.isEmpty()) {
+            throw value.wrong("your own commands have no packet filter. Remove this key.");
         }
         return on;
     }

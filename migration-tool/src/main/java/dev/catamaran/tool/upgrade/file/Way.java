@@ -34,8 +34,7 @@ public enum Way {
      *
      * @param via the archives or images of the releases on the way
      */
-    public String settings(
-            String companion, String contextPath, List<String> via, boolean packetFilter) {
+    public String settings(String companion, String contextPath, List<String> via) {
 
         String own =
                 switch (this) {
@@ -55,9 +54,7 @@ public enum Way {
                                     .formatted(YamlText.quoted(via));
                     case SINGLE -> "way: single\n";
                 };
-        if (packetFilter) {
-            own += "packet-filter: true  # keeps clients away from a server while it is replaced\n";
-        }
+        own += "packet-filter: true  # keeps clients away from a server while it is replaced\n";
         return """
         %s
         context-path: %s

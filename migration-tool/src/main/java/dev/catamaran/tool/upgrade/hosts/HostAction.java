@@ -8,6 +8,7 @@ import dev.catamaran.tool.upgrade.process.CommandProcess.Input;
 import dev.catamaran.tool.upgrade.process.CommandProcess.Output;
 import dev.catamaran.tool.upgrade.process.ProgramRunner;
 import dev.catamaran.tool.upgrade.process.Ssh;
+import dev.catamaran.tool.upgrade.settings.ScriptedSettings;
 import dev.catamaran.tool.upgrade.traffic.Bash;
 import java.io.IOException;
 import java.time.Duration;
@@ -59,7 +60,7 @@ record HostAction(List<String> command, byte[] script) {
                         "cleanup",
                         layout)
                 .map(name -> Resources.text("hosts/" + name + ".sh"))
-                .collect(Collectors.joining("", "", "main \"$@\"\n"));
+                .collect(Collectors.joining("", ScriptedSettings.SCRIPT, "main \"$@\"\n"));
     }
 
     /** The script, followed by the action's own input. */

@@ -1,38 +1,26 @@
 package dev.catamaran.tool.upgrade.hosts;
 
-import dev.catamaran.tool.upgrade.settings.SettingsControl;
-import dev.catamaran.tool.upgrade.settings.TemporarySetting;
+import dev.catamaran.tool.upgrade.settings.ScriptedSettings;
 import java.io.IOException;
+import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Changes the settings of running servers with {@code live-settings.sh}. */
-record HostSettings(Function<String, RemoteHost> hosts) implements SettingsControl {
+final class HostSettings extends ScriptedSettings {
 
-    @Override
-    public Result set(String address, TemporarySetting setting, boolean on)
-            throws IOException, InterruptedException {
-        String value = Integer.toString(on ? setting.value : setting.defaultValue);
-        return setLive(address, setting, value, on ? setting.lease.toSeconds() : 0);
+    private final Function<String, RemoteHost> hosts;
+
+    HostSettings(Function<String, RemoteHost> hosts) {
+        this.hosts = hosts;
     }
 
     @Override
-    public Result probe(String address, TemporarySetting setting)
+    protected String run(String address, List<String> arguments)
             throws IOException, InterruptedException {
-        return setLive(address, setting, "probe", 0);
-    }
-
-    private Result setLive(
-            String address, TemporarySetting setting, String value, long leaseSeconds)
-            throws IOException, InterruptedException {
-        String lease = Long.toString(leaseSeconds);
-        String usual = Integer.toString(setting.defaultValue);
-        RemoteHost host = hosts.apply(address);
-        String output = host.ask("set-live", setting.key, value, lease, usual).outOrFail("");
-        try {
-            return Result.valueOf(Facts.parse(output).text("result"));
-        } catch (IllegalArgumentException e) {
-            throw new IOException("the host's answer was cut off", e);
-        }
+        String[] action =
+                Stream.concat(Stream.of("set-live"), arguments.stream()).toArray(String[]::new);
+        return hosts.apply(address).ask(action).outOrFail("");
     }
 
     @Override

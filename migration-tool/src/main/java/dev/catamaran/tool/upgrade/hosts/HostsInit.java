@@ -86,7 +86,7 @@ public record HostsInit(
         local += sshConfig.map(file -> "\nssh-config: " + quoted(absolute(file))).orElse("");
         List<String> archives = via.stream().map(HostsInit::absolute).toList();
         return Resources.text("hosts/upgrade.yaml").formatted(local, layout, nodes)
-                + way.settings(Example.companion(members), contextPath, archives, true)
+                + way.settings(Example.companion(members), contextPath, archives)
                 + DelayWrites.setting(
                         way,
                         List.copyOf(accessLogs.keySet()),

@@ -5,9 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.catamaran.tool.live.HttpClientFactory;
 import dev.catamaran.tool.upgrade.container.ContainerShell;
 import dev.catamaran.tool.upgrade.file.Kubernetes;
+import dev.catamaran.tool.upgrade.traffic.Bash;
 import dev.failsafe.Failsafe;
 import dev.failsafe.FailsafeException;
 import dev.failsafe.RetryPolicy;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -33,6 +35,7 @@ import org.apache.hc.core5.http.io.entity.EntityUtils;
 import org.apache.hc.core5.http.io.support.ClassicRequestBuilder;
 import org.apache.hc.core5.util.Timeout;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Calls the API server from the driver's pod, as its service account. The image has no kubectl,
@@ -42,6 +45,7 @@ class ApiClient implements ObjectReader {
 
     private static final Path ACCOUNT = Path.of("/var/run/secrets/kubernetes.io/serviceaccount");
     private static final Timeout LIMIT = Timeout.ofSeconds(15);
+    private static final Duration SCRIPT_LIMIT = Duration.ofSeconds(20);
 
     /** Every call can be repeated, so a busy or restarting API server is waited for. */
     private static final RetryPolicy<Response> RETRY =
@@ -151,6 +155,15 @@ class ApiClient implements ObjectReader {
         return patch(kind, name, Json.of(List.of(operation)), false);
     }
 
+    /** Adds an ephemeral container to a running pod. It can end, but never be removed. */
+    void addEphemeralContainer(Pod pod, JsonNode container, boolean dryRun)
+            throws IOException, InterruptedException {
+        ObjectNode patch = Json.object();
+        patch.withArray("/spec/ephemeralContainers").add(container);
+        String path = podPath(pod.name()) + "/ephemeralcontainers" + (dryRun ? "?dryRun=All" : "");
+        ok(send("PATCH", path, "strategic-merge-patch+json", patch.toString()));
+    }
+
     /** Deletes an object, if it exists. */
     void delete(Kind kind, String name) throws IOException, InterruptedException {
         Response answer = send("DELETE", kind.path(namespace, name), "json", "");
@@ -182,6 +195,21 @@ class ApiClient implements ObjectReader {
         return (script, out) -> exec(pod, container, script, Optional.empty(), out);
     }
 
+    /** A shell for short scripts, which travel on standard input. */
+    Bash bash(String pod, String container) {
+        return script -> {
+            Path input = Files.createTempFile("catamaran-script", ".sh");
+            try {
+                ByteArrayOutputStream out = new ByteArrayOutputStream();
+                Files.writeString(input, script);
+                exec(pod, container, "bash -s", Optional.of(input), out, SCRIPT_LIMIT);
+                return out.toString(UTF_8);
+            } finally {
+                Files.delete(input);
+            }
+        };
+    }
+
     Map<String, String> variables(String pod, String container)
             throws IOException, InterruptedException {
         return Workload.parseVariables(shell(pod, container).text(Workload.PRINT_VARIABLES));
@@ -189,6 +217,17 @@ class ApiClient implements ObjectReader {
 
     /** Runs {@code sh -c SCRIPT} in a container, with a file as its standard input. */
     void exec(String pod, String container, String script, Optional<Path> input, OutputStream out)
+            throws IOException, InterruptedException {
+        exec(pod, container, script, input, out, execLimit);
+    }
+
+    void exec(
+            String pod,
+            String container,
+            String script,
+            Optional<Path> input,
+            OutputStream out,
+            Duration limit)
             throws IOException, InterruptedException {
         // this version of the protocol cannot close standard input
         String whole =
@@ -200,7 +239,7 @@ class ApiClient implements ObjectReader {
                         .formatted(input.isPresent(), container, URLEncoder.encode(whole, UTF_8));
         URI uri = URI.create(server.toString().replaceFirst("^http", "ws") + podPath(pod) + query);
         try {
-            new ExecSession(out, execLimit)
+            new ExecSession(out, limit)
                     .run(webSockets.get().header("Authorization", authorization()), uri, input);
         } catch (IOException e) {
             throw new IOException("in %s/%s: %s".formatted(pod, container, e.getMessage()), e);
@@ -219,7 +258,10 @@ class ApiClient implements ObjectReader {
             if (Thread.interrupted()) {
                 throw new InterruptedException();
             }
-            throw new IOException("the API server does not answer: " + e.getCause(), e);
+            String problem =
+                    "the API server does not answer (%s). Check that no NetworkPolicy keeps the"
+                            + " driver's pod from it";
+            throw new IOException(problem.formatted(e.getCause()), e);
         }
     }
 

@@ -28,6 +28,9 @@ record DriverJob(PodTemplates templates) {
     static final List<Kind> TEMPORARY =
             List.of(Kind.JOB, Kind.SECRET, Kind.ROLE_BINDING, Kind.ROLE, Kind.SERVICE_ACCOUNT);
 
+    /** The name of the driver's container, which a sidecar may precede. */
+    static final String CONTAINER = "driver";
+
     /** How often a lost pod is replaced. */
     private static final int RESTARTS = 10;
 
@@ -53,8 +56,9 @@ record DriverJob(PodTemplates templates) {
      * The account of the driver's pod. It can change only objects that are named here.
      *
      * @param services those that lead to the servers
+     * @param filters whether it may add the ephemeral containers of the packet filter
      */
-    List<JsonNode> rights(List<String> services, Optional<String> then) {
+    List<JsonNode> rights(List<String> services, Optional<String> then, boolean filters) {
         ObjectNames names = templates.names();
         List<String> servers = names.pods(templates.workload().replicas());
         List<String> helpers = List.of(names.trial(), names.probe());
@@ -70,6 +74,14 @@ record DriverJob(PodTemplates templates) {
         allow(rules, Kind.POD, "", "create patch", helpers);
         allow(rules, Kind.POD, "/exec", "get create", pods);
         allow(rules, Kind.POD, "/log", "get", pods);
+        if (filters) {
+            allow(
+                    rules,
+                    Kind.POD,
+                    "/ephemeralcontainers",
+                    "patch",
+                    pods.isEmpty() ? pods : servers);
+        }
         allow(rules, Kind.POD, "", "get", List.of(names.companionPod()));
         allow(rules, Kind.POD, "/log", "get", List.of(names.companionPod()));
         String own = "get create patch delete";
@@ -104,6 +116,18 @@ record DriverJob(PodTemplates templates) {
         return List.of(Kind.SERVICE_ACCOUNT.named(name()), role, binding);
     }
 
+    /** Whether the workload or one of its Services would select the pods that the driver adds. */
+    boolean isTakenForServer(List<JsonNode> services) {
+        JsonNode labels = templates.helperPod(name()).at("/metadata/labels");
+        return Stream.concat(
+                        Stream.of(templates.workload().json().at("/spec/selector/matchLabels")),
+                        services.stream().map(service -> service.at("/spec/selector")))
+                .anyMatch(
+                        selector ->
+                                !selector.isEmpty()
+                                        && labels.properties().containsAll(selector.properties()));
+    }
+
     private static void allow(
             ArrayNode rules, Kind kind, String part, String verbs, List<String> names) {
         ObjectNode rule = rules.addObject();
@@ -124,17 +148,14 @@ record DriverJob(PodTemplates templates) {
         command.addAll(arguments);
         ObjectNode template = templates.helperPod(name());
         template.withObject("/spec")
-                .put("restartPolicy", "Never")
+                // with Never, a sidecar would keep the pod of a killed driver alive
+                .put("restartPolicy", "OnFailure")
                 .put("serviceAccountName", name())
                 .put("automountServiceAccountToken", true)
                 // a driver that is told to end restores the expiry checks
                 .put("terminationGracePeriodSeconds", 90);
         ObjectNode driver =
-                templates.helperContainer("driver", templates.target().image(), command, "256Mi");
-        if (WorkloadEdits.pullsAlways(driver)) {
-            // the image has a version, and the registry may be out of reach
-            driver.put("imagePullPolicy", "IfNotPresent");
-        }
+                templates.helperContainer(CONTAINER, templates.target().image(), command, "256Mi");
         mount(template, driver, Workspace.MOUNTED, "work", PodTemplates.claimVolume(name()));
         mount(template, driver, INPUT, "input", PodTemplates.secretVolume(name()));
         PodTemplates.setVariable(driver, "CATAMARAN_JAVA_OPTS", PodTemplates.SHORT_DNS_CACHE);
@@ -144,6 +165,8 @@ record DriverJob(PodTemplates templates) {
         PodTemplates.setVariable(driver, "TZ", timeZone);
         PodTemplates.setVariable(driver, "XDG_DATA_HOME", Workspace.MOUNTED);
         template.withArray("/spec/containers").add(driver);
+        // the image has a version, and the registry may be out of reach
+        WorkloadEdits.useLocalImages(template);
         ObjectNode job = Kind.JOB.named(name());
         job.withObject("/metadata/annotations").put(ARGUMENTS, String.join(" ", arguments));
         job.withObject("/spec").put("backoffLimit", RESTARTS).set("template", template);

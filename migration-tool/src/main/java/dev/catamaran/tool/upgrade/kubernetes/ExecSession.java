@@ -68,7 +68,8 @@ final class ExecSession implements WebSocket.Listener {
                         e);
             }
         } catch (TimeoutException e) {
-            throw new IOException("a command did not end within timeouts.command", e);
+            throw new IOException(
+                    "a command did not end within %d s".formatted(limit.toSeconds()), e);
         }
         JsonNode result = Json.parse(status.toString(UTF_8));
         if (!Json.text(result, "/status").equals("Success")) {

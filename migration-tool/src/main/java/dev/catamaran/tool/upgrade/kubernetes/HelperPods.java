@@ -25,7 +25,7 @@ record HelperPods(ApiClient api, Waiter waiter, PodTemplates templates) {
     void startCompanion(ContainerSettings settings) throws IOException, InterruptedException {
         String name = templates.names().companion();
         PodTemplates.WithSecret pod = templates.helper(name, settings.companion(), settings);
-        JsonNode labels = pod.template().at("/metadata/labels");
+        JsonNode labels = templates.helperSelector(name);
         ObjectNode set = Kind.STATEFUL_SET.named(name);
         set.withObject("/spec").put("serviceName", name).set("template", pod.template());
         set.withObject("/spec/selector").set("matchLabels", labels);
@@ -79,10 +79,14 @@ record HelperPods(ApiClient api, Waiter waiter, PodTemplates templates) {
         String container = templates.workload().container();
         PodTemplates.WithSecret trial = templates.helper(name, settings.trial(), settings);
         trial.template().withObject("/spec").put("restartPolicy", "Never");
+        // with strict mutual TLS, Istio refuses a call to a pod that is in no Service
+        trial.template()
+                .withObject("/metadata/annotations")
+                .put("traffic.sidecar.istio.io/excludeInboundPorts", Integer.toString(node.port()));
         api.apply(Kind.SECRET, trial.secretObject());
         try {
             create(name, trial.template());
-            String ip = waiter.forPod(name, pod -> !pod.ip().isEmpty()).ip();
+            String ip = waiter.forHelper(name, pod -> !pod.ip().isEmpty()).ip();
             String host = ip.contains(":") ? "[" + ip + "]" : ip;
             ServerAddress address =
                     new ServerAddress("http://" + host + ":" + node.port(), settings.contextPath());
@@ -93,7 +97,8 @@ record HelperPods(ApiClient api, Waiter waiter, PodTemplates templates) {
                             throw new IOException("it did not start");
                         }
                         if (!client.isReady(address)) {
-                            return "it does not answer";
+                            return "it does not answer at %s. If its log shows a complete start, check that no NetworkPolicy or service mesh blocks the driver"
+                                    .formatted(ip);
                         }
                         return settings.hasStarted(api.log(name, container, false))
                                 ? ""
@@ -133,11 +138,47 @@ record HelperPods(ApiClient api, Waiter waiter, PodTemplates templates) {
             throws IOException, InterruptedException {
         String name = templates.names().probe();
         try {
-            create(name, probe);
-            return reader.read(waiter.forPod(name, Pod::hasImages));
+            create(name, leanest(probe));
+            return reader.read(waiter.forHelper(name, Pod::hasImages));
         } finally {
             remove(name);
         }
+    }
+
+    /** A probe must fit on a full node, but a LimitRange may demand more than the least request. */
+    private JsonNode leanest(JsonNode probe) throws InterruptedException {
+        JsonNode lean = probe.deepCopy();
+        for (JsonNode container : lean.at("/spec/containers")) {
+            JsonNode requests = container.at("/resources/requests");
+            if (requests.has("cpu")) {
+                ((ObjectNode) requests).put("cpu", "1m");
+            }
+        }
+        try {
+            api.tryPod(Json.pod(templates.names().trial(), lean));
+            return lean;
+        } catch (IOException refused) {
+            return probe;
+        }
+    }
+
+    /** Fails unless a node can take a pod with these requests, beside those that it has. */
+    void proveRoom(String node, JsonNode requests) throws IOException, InterruptedException {
+        String name = templates.names().probe();
+        try {
+            create(name, templates.roomProbe(node, requests));
+            waiter.forHelper(name, Pod::hasImages);
+        } finally {
+            remove(name);
+        }
+    }
+
+    /**
+     * The name that a new pod would show for an image, once admission policies have rewritten it.
+     */
+    String admittedImage(String image) throws IOException, InterruptedException {
+        JsonNode probe = Json.pod(templates.names().probe(), templates.probe("", List.of(image)));
+        return new Pod(api.tryPod(probe)).image("nacos-0");
     }
 
     /** A shell in one of the Nacos images that a probe was made with. */

@@ -10,7 +10,7 @@ import tools.jackson.databind.JsonNode;
  *
  * <p>Nacos 3.x forwards HTTP writes without a connect timeout. At the address of a deleted pod they
  * hang for two minutes, which blocks their clients' heartbeats and fills the connection pool for
- * all other peers.
+ * all other peers. This stop is for clusters in which {@link FormerAddresses} cannot prevent that.
  */
 record InPlaceStop(ApiClient api, Waiter waiter, int servers, Consumer<String> log) {
 
@@ -28,8 +28,18 @@ record InPlaceStop(ApiClient api, Waiter waiter, int servers, Consumer<String> l
     void stop(Pod pod, String container) throws IOException, InterruptedException {
         if (servers > 1 && (hasStopped(pod, container) || invalidateImage(pod, container))) {
             log.accept("  waiting until Nacos takes the stopped server for down");
+            // the server answers for as long as a preStop hook runs
+            waiter.until(
+                    "the server in %s to end".formatted(pod.name()),
+                    () -> stillRuns(pod, container) ? "its container runs" : "");
             waiter.ticker().pause(PodControl.refusalTime(servers));
         }
+    }
+
+    private boolean stillRuns(Pod pod, String container) throws IOException, InterruptedException {
+        return api.findPod(pod.name())
+                .filter(now -> now.uid().equals(pod.uid()) && now.runs(container))
+                .isPresent();
     }
 
     private boolean invalidateImage(Pod pod, String container) throws InterruptedException {

@@ -41,6 +41,7 @@ public final class JobLauncher {
 
     private static final String FILE = DriverJob.INPUT + "/upgrade.yaml";
     private static final String EXIT_LINE = "catamaran-exit-code ";
+    private static final String CONTAINER = "--container=" + DriverJob.CONTAINER;
     private static final Duration POLL = Duration.ofSeconds(1);
 
     /** Lists the files that come back: the newest report, and the final files. */
@@ -56,7 +57,7 @@ public final class JobLauncher {
     private final Consumer<String> progress;
     private final Consumer<String> jobLog;
 
-    /** How many lines of each pod's log were shown. */
+    /** How many lines of each container's log were shown. */
     private final Map<String, Integer> shown = new HashMap<>();
 
     /**
@@ -143,10 +144,11 @@ public final class JobLauncher {
             progress.accept("following the Job " + name + ", which an earlier command started");
             return true;
         }
-        Optional<Pod> pod = newestPod().filter(Pod::isRunning);
+        Optional<Pod> pod =
+                newestPod().filter(one -> !one.isDeleted() && one.runs(DriverJob.CONTAINER));
         if (!hasEnded(job)
                 && (pod.isEmpty()
-                        || !kubectl.run("logs", "--tail=1", pod.get().name())
+                        || !kubectl.run("logs", CONTAINER, "--tail=1", pod.get().name())
                                 .startsWith(EXIT_LINE))) {
             String verb = running.replaceFirst(" --(from-user|token-file).*| " + FILE, "");
             throw refusal(
@@ -172,9 +174,16 @@ public final class JobLauncher {
         remove(List.of(Kind.JOB));
         Workload workload = kubectl.workload(target);
         DriverJob job = new DriverJob(new PodTemplates(workload, target, file.addresses()));
-        List<String> services =
-                workload.ownServices(kubectl.list(Kind.SERVICE)).stream().map(Json::name).toList();
-        List<JsonNode> objects = new ArrayList<>(job.rights(services, file.then()));
+        List<JsonNode> own = workload.ownServices(kubectl.list(Kind.SERVICE));
+        if (job.isTakenForServer(own)) {
+            throw refusal(
+                    "driver-pod",
+                    "with pod-labels, the driver's pods would be taken for servers",
+                    "leave out the labels that the workload and its Services select, in " + source);
+        }
+        List<String> services = own.stream().map(Json::name).toList();
+        boolean filters = file.packetFilter() && kubectl.mayAddEphemeralContainers();
+        List<JsonNode> objects = new ArrayList<>(job.rights(services, file.then(), filters));
 
         objects.add(Json.secret(name, input));
         // first and apart, because kubectl goes on after an object that is refused
@@ -219,7 +228,7 @@ public final class JobLauncher {
                 throw new IOException("the Job %s was deleted or has failed".formatted(name));
             }
             Optional<Pod> pod = newestPod();
-            if (pod.filter(Pod::isRunning).isPresent()) {
+            if (pod.filter(one -> !one.isDeleted() && one.runs(DriverJob.CONTAINER)).isPresent()) {
                 OptionalInt exitCode = showLog(pod.get());
                 if (exitCode.isPresent()) {
                     Result result = new Result(exitCode.getAsInt(), fetch(pod.get()));
@@ -227,21 +236,36 @@ public final class JobLauncher {
                     return result;
                 }
                 waitingSince = Ticker.SYSTEM.nowMs();
-            } else if (pod.filter(Pod::isStuck).isPresent()
-                    || Ticker.SYSTEM.nowMs() - waitingSince > file.times().start().toMillis()) {
-                giveUp(pod);
+            } else {
+                boolean late =
+                        Ticker.SYSTEM.nowMs() - waitingSince > file.times().start().toMillis();
+                if (shown.isEmpty() && !mayHaveRun(job.get(), pod)) {
+                    if (late || pod.filter(one -> one.isStuck() || one.cannotPull()).isPresent()) {
+                        giveUp(pod);
+                    }
+                } else if (late) {
+                    throw new IOException(
+                            "the driver's pod was lost, and the next one does not start: %s. The Job stays, and resumes by itself once its claim %s is free and a node has room"
+                                    .formatted(
+                                            pod.map(Pod::problem).orElse("there is none yet"),
+                                            name));
+                }
             }
             Ticker.SYSTEM.pause(POLL);
         }
+    }
+
+    /** Such a Job may have left a server stopped, so it must not be deleted. */
+    static boolean mayHaveRun(JsonNode job, Optional<Pod> pod) {
+        return job.at("/status/failed").asInt(0) > 0
+                || pod.filter(one -> one.isDeleted() || one.hasCrashed(DriverJob.CONTAINER))
+                        .isPresent();
     }
 
     private void giveUp(Optional<Pod> pod) throws IOException, Refused, InterruptedException {
         String forbidden = "a quota or policy forbids it; see kubectl get events";
         String why = "the driver's pod does not start: " + pod.map(Pod::problem).orElse(forbidden);
         remove();
-        if (!shown.isEmpty()) {
-            throw new IOException(why);
-        }
         // it holds nothing, and would keep its class for the next attempt
         Optional<JsonNode> claim = kubectl.find(Kind.CLAIM, name);
         if (claim.isPresent() && Json.text(claim.get(), "/status/phase").equals("Pending")) {
@@ -262,16 +286,17 @@ public final class JobLauncher {
 
     /** Shows a pod's log until the verb has ended, or the pod or the connection. */
     private OptionalInt showLog(Pod pod) throws IOException {
-        ProcessBuilder command = kubectl.command("logs", "--follow", pod.name());
+        ProcessBuilder command = kubectl.command("logs", CONTAINER, "--follow", pod.name());
         Process logs = command.redirectError(Redirect.DISCARD).start();
         try (BufferedReader lines = logs.inputReader(UTF_8)) {
+            String run = pod.name() + "/" + pod.restarts(DriverJob.CONTAINER);
             int number = 0;
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 if (line.matches(EXIT_LINE + "\\d{1,3}")) {
                     return OptionalInt.of(Integer.parseInt(line.substring(EXIT_LINE.length())));
                 }
-                if (++number > shown.getOrDefault(pod.name(), 0)) {
-                    shown.put(pod.name(), number);
+                if (++number > shown.getOrDefault(run, 0)) {
+                    shown.put(run, number);
                     jobLog.accept(line.replace(FILE, source.toString()));
                 }
             }
@@ -305,7 +330,7 @@ public final class JobLauncher {
     }
 
     private String inPod(Pod pod, String script) throws IOException, InterruptedException {
-        return kubectl.run("exec", pod.name(), "--", "sh", "-c", script);
+        return kubectl.run("exec", pod.name(), CONTAINER, "--", "sh", "-c", script);
     }
 
     /** Removes the Job with its rights and its copy of the login. */

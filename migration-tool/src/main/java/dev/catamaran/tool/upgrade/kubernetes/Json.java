@@ -109,7 +109,9 @@ final class Json {
 
     static ObjectNode pod(String name, JsonNode template) {
         ObjectNode pod = Kind.POD.named(name).set("spec", template.path("spec").deepCopy());
-        pod.withObject("/metadata").set("labels", template.at("/metadata/labels"));
+        if (template.path("metadata").deepCopy() instanceof ObjectNode metadata) {
+            pod.withObject("/metadata").setAll(metadata.retain("labels", "annotations"));
+        }
         return pod;
     }
 }

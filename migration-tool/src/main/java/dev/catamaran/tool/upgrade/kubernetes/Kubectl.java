@@ -93,6 +93,15 @@ record Kubectl(String context, String namespace) implements ObjectReader {
                 || has(Kind.STATEFUL_SET, names.companion());
     }
 
+    /**
+     * A Role can grant only what its creator may do, and a namespace's admin may lack this right.
+     */
+    boolean mayAddEphemeralContainers() throws IOException, InterruptedException {
+        ProcessBuilder ask =
+                command("auth", "can-i", "patch", "pods", "--subresource=ephemeralcontainers");
+        return CommandProcess.capture(ask, CommandProcess.Input.NONE, LIMIT).exitCode() == 0;
+    }
+
     boolean hasClaim(String name) throws IOException, InterruptedException {
         return has(Kind.CLAIM, name);
     }

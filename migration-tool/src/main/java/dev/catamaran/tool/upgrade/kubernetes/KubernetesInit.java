@@ -4,16 +4,22 @@ import static dev.catamaran.tool.upgrade.container.ContainerShell.HOME;
 
 import dev.catamaran.tool.home.ServerJar;
 import dev.catamaran.tool.model.Member;
+import dev.catamaran.tool.upgrade.callers.AccessLog;
 import dev.catamaran.tool.upgrade.container.ContainerSettings;
 import dev.catamaran.tool.upgrade.container.NewFile;
 import dev.catamaran.tool.upgrade.file.Kubernetes;
 import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import dev.catamaran.tool.upgrade.platform.Resources;
+import dev.catamaran.tool.upgrade.traffic.AccessLogScript;
+import dev.catamaran.tool.upgrade.traffic.DelayWrites;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import tools.jackson.databind.JsonNode;
 
 /** Reads a running StatefulSet or Deployment through kubectl, and writes its upgrade file. */
@@ -40,6 +46,12 @@ public record KubernetesInit(
 
     @Override
     public String text(List<Finding> findings) throws IOException, InterruptedException {
+        return text(findings, new ArrayList<>());
+    }
+
+    @Override
+    public String text(List<Finding> findings, List<String> notes)
+            throws IOException, InterruptedException {
         Kubectl kubectl = Kubectl.current(namespace);
         Kind kind = isDeployment ? Kind.DEPLOYMENT : Kind.STATEFUL_SET;
         Kind other = isDeployment ? Kind.STATEFUL_SET : Kind.DEPLOYMENT;
@@ -68,7 +80,9 @@ public record KubernetesInit(
                         "",
                         "",
                         image,
-                        nacos2Image);
+                        nacos2Image,
+                        Map.of(),
+                        Map.of());
         String first = name + "-0";
         if (workload.nacos().has("envFrom") || workload.nacos().findValue("valueFrom") != null) {
             String environ = kubectl.exec(target, first, Workload.PRINT_VARIABLES);
@@ -79,9 +93,16 @@ public record KubernetesInit(
             findings.add(ContainerSettings.ownBuild("", "the container " + workload.container()));
             return "";
         }
-        // --accept is given later, to upgrade check
-        findings.addAll(
-                WorkloadFindings.of(workload, target, kubectl, WorkloadFindings.ACCEPTABLE));
+        for (Finding finding : WorkloadFindings.of(workload, target, kubectl, Set.of())) {
+            // --accept is given later, but a NetworkPolicy could keep the check from saying so
+            if (WorkloadFindings.ACCEPTABLE.contains(finding.check())) {
+                notes.add(
+                        "Before the check: %s. To go on, %s."
+                                .formatted(finding.evidence(), finding.remedy()));
+            } else {
+                findings.add(finding);
+            }
+        }
         if (findings.stream().anyMatch(finding -> finding.check().equals("no-cluster"))) {
             return "";
         }
@@ -114,7 +135,9 @@ public record KubernetesInit(
         String companion = new PodTemplates(workload, target, nodes).companionAddress();
         String contextPath = workload.variable("SERVER_SERVLET_CONTEXTPATH");
         String path = contextPath.isEmpty() ? "/nacos" : contextPath;
-        return text + way.settings(companion, path, via, false);
+        AccessLog.Source logs =
+                node -> kubectl.exec(target, Kubernetes.pod(node), AccessLogScript.of(path));
+        return text + way.settings(companion, path, via) + DelayWrites.setting(way, nodes, logs);
     }
 
     /** The container with variables of the Nacos image; else the first. */

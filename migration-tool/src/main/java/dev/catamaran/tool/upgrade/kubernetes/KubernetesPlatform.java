@@ -24,6 +24,8 @@ import dev.catamaran.tool.upgrade.platform.Request;
 import dev.catamaran.tool.upgrade.platform.ServerControl;
 import dev.catamaran.tool.upgrade.platform.ServerRole;
 import dev.catamaran.tool.upgrade.process.CommandProcess;
+import dev.catamaran.tool.upgrade.settings.ScriptedSettings;
+import dev.catamaran.tool.upgrade.settings.SettingsControl;
 import dev.catamaran.tool.upgrade.traffic.AccessLogScript;
 import dev.catamaran.tool.upgrade.traffic.Bash;
 import java.io.IOException;
@@ -54,6 +56,9 @@ public final class KubernetesPlatform implements ServerControl {
     private final PlatformContext context;
     private final Consumer<String> log;
 
+    private final PodNetworks networks;
+    private final FormerAddresses former;
+    private final ServiceEndpoints services;
     private boolean proved;
     private @Nullable ApiClient client;
     private @Nullable Parts parts;
@@ -85,6 +90,9 @@ public final class KubernetesPlatform implements ServerControl {
         this.file = context.file();
         this.log = context.log();
         this.target = file.deployment(Kubernetes.class).orElseThrow();
+        this.networks = new PodNetworks(this::api, context);
+        this.former = new FormerAddresses(networks, context);
+        this.services = new ServiceEndpoints(this::api, target, file.addresses());
         if (file.nodes().size() == 1) {
             // a single server often has no Service that names its pod
             HostNames.askFirst(this::podAddress);
@@ -119,7 +127,12 @@ public final class KubernetesPlatform implements ServerControl {
 
     @Override
     public TrafficControl traffic() {
-        return new ServiceEndpoints(this::api, target, file.addresses());
+        return new PodTraffic(file, services, networks);
+    }
+
+    @Override
+    public SettingsControl settingsControl() {
+        return ScriptedSettings.inContainers(networks::shell);
     }
 
     private Waiter waiter() throws IOException {
@@ -127,7 +140,7 @@ public final class KubernetesPlatform implements ServerControl {
     }
 
     private PodRestart restart() throws IOException {
-        return new PodRestart(api(), waiter(), target, file.addresses(), log);
+        return new PodRestart(api(), waiter(), former, target, file.addresses(), log);
     }
 
     private PodSwap swap() throws IOException, InterruptedException {
@@ -136,7 +149,15 @@ public final class KubernetesPlatform implements ServerControl {
             List<String> images = ReleaseImages.named(file.via(), target.nacos2Image());
             Optional<ReleaseImages> saved = workspace.releases(images);
             ReleaseImages read = saved.isPresent() ? saved.get() : releases(images);
-            swap = new PodSwap(with.set(), with.pods(), with.data(), log, with.settings(), read);
+            swap =
+                    new PodSwap(
+                            with.set(),
+                            with.pods(),
+                            with.data(),
+                            former,
+                            log,
+                            with.settings(),
+                            read);
         }
         return swap;
     }
@@ -157,7 +178,7 @@ public final class KubernetesPlatform implements ServerControl {
             PodData data = new PodData(api, workspace, workload);
             WithSecret nacos2 = templates.nacos2(first);
             WithSecret mixed = templates.transitional(settings, templates.companionAddress());
-            PodControl pods = new PodControl(set, data, mixed, nacos2, log);
+            PodControl pods = new PodControl(set, data, former, mixed, nacos2, log);
             HelperPods helpers = new HelperPods(api, waiter, templates);
             parts = new Parts(set, pods, data, helpers, first, nacos2);
         }
@@ -304,9 +325,16 @@ public final class KubernetesPlatform implements ServerControl {
     /** Without members, a rollback may end at a release on the way. */
     private void handBack(Parts with, PodSwap swaps) throws IOException, InterruptedException {
         Pod pod = with.pods().all().get(0);
-        String image = pod.image(target.container());
+        String image = pod.requestedImage(target.container());
         ProcessSettings old = with.settings().process();
         Optional<String> running = swaps.releaseOf(pod);
+        for (Pod one : with.pods().all()) {
+            if (running.isEmpty() && !with.set().templates().original().made(one)) {
+                throw new IOException(
+                        "the pod %s is not of your template, which could start an earlier release on its data. The driver has therefore kept the workload as it is. Name the image %s in the upgrade file, and run the command again"
+                                .formatted(one.name(), one.requestedImage(target.container())));
+            }
+        }
         if (running.isPresent()
                 && NacosReleases.renamesDefaultNamespace(
                         NacosReleases.version(old.version()),
@@ -329,6 +357,8 @@ public final class KubernetesPlatform implements ServerControl {
     /** The template is the one that all pods run; empty for the operator's. */
     private void release(Parts with, Optional<WithSecret> template, String image)
             throws IOException, InterruptedException {
+        // a killed run may have left a pod out of the Services, for which a readiness gate waits
+        services.setServing(file.addresses().get(0), true);
         if (template.isPresent()) {
             for (String address : file.addresses()) {
                 waiter().untilReady(Kubernetes.pod(address));
@@ -336,8 +366,6 @@ public final class KubernetesPlatform implements ServerControl {
         }
         with.set().release(template.map(WithSecret::template), with.pods().all());
         with.pods().signalPeerFinders("CONT");
-        // a killed run may have left a pod out of the Services
-        traffic().restrict(file.addresses().get(0), TrafficControl.Access.EVERYONE);
         if (template.isPresent()) {
             writeFinalFiles(with, template.get(), image);
         }
@@ -480,7 +508,9 @@ public final class KubernetesPlatform implements ServerControl {
     private <T> T probe(List<String> images, HelperPods.ProbeReader<T> reader)
             throws IOException, InterruptedException {
         String node = parts().pods().all().get(0).node();
-        return parts().helpers().withProbe(parts().set().templates().probe(node, images), reader);
+        JsonNode probe = parts().set().templates().probe(node, images);
+        WorkloadEdits.useLocalImages(probe);
+        return parts().helpers().withProbe(probe, reader);
     }
 
     @Override

@@ -26,12 +26,18 @@ import tools.jackson.databind.node.ObjectNode;
  * it in its own copy of the workload. {@link #templates} returns the result.
  */
 final class NextPodsCheck {
+    private static final String ROOM_REMEDY = "move another pod off that node";
+
     private final ApiClient api;
     private final Waiter waiter;
     private final PlatformContext context;
     private final Kubernetes target;
     private final Set<String> machines;
     private final List<JsonNode> quotas;
+
+    /** Whether an earlier run has pulled the images, and may have stopped a server since. */
+    private final boolean hasBegun;
+
     private final List<Finding> findings = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
     private Workload workload;
@@ -49,6 +55,8 @@ final class NextPodsCheck {
         this.workload = workload;
         this.machines = machines;
         this.target = context.file().deployment(Kubernetes.class).orElseThrow();
+        this.hasBegun =
+                api.has(Kind.DISRUPTION_BUDGET, new ObjectNames(target.workload()).upgrade());
         // before the probes count in them
         this.quotas = api.list(Kind.QUOTA);
     }
@@ -156,6 +164,10 @@ final class NextPodsCheck {
                     ReleaseImages.remedy(context.file().way())
                             + " that the servers' pods can pull, and let each node pull or"
                             + " have the images of your template";
+            if (why.contains("OutOf")) {
+                add("no-room", evidence, ROOM_REMEDY);
+                return Optional.empty();
+            }
             boolean quota = why.contains("quota");
             add(quota ? "quota" : "image", evidence, quota ? "raise that quota" : remedy);
             return Optional.empty();
@@ -170,11 +182,15 @@ final class NextPodsCheck {
             context.log().accept("  pulling the images to " + machine);
             Optional<ReleaseImages> known = releases;
             HelperPods.ProbeReader<ReleaseImages> reader =
-                    probe -> {
-                        tryImages(old, probe, machine);
-                        return known.isPresent() ? known.get() : readImages(helpers, probe, images);
+                    pod -> {
+                        tryImages(old, pod, machine);
+                        return known.isPresent() ? known.get() : readImages(helpers, pod, images);
                     };
-            releases = Optional.of(helpers.withProbe(templates().probe(machine, images), reader));
+            JsonNode probe = templates().probe(machine, images);
+            if (hasBegun) {
+                WorkloadEdits.useLocalImages(probe);
+            }
+            releases = Optional.of(helpers.withProbe(probe, reader));
             ReleaseImages.require(releases.get().target(), context.file().way());
         }
         return releases;
@@ -210,7 +226,7 @@ final class NextPodsCheck {
      * Whether the operator's floating tag has moved since the server on the probe's node started.
      */
     private boolean runsOtherImage(List<Pod> old, Pod probe, String own) {
-        return ImageName.floats(probe.image(own))
+        return ImageName.floats(Json.text(workload.nacos(), "/image"))
                 && old.stream()
                         .filter(pod -> pod.node().equals(probe.node()))
                         .map(pod -> pod.imageId(target.container()))
@@ -226,7 +242,16 @@ final class NextPodsCheck {
         JsonNode helper =
                 admitted(templates.helper(templates.names().trial(), settings.trial(), settings));
         PodTemplates.WithSecret last = templates.nacos2(settings);
-        admitted(last);
+        List<JsonNode> next = List.of(interim, admitted(last));
+        room(next, old);
+        if (next.stream()
+                .flatMap(pod -> Workload.containers(pod).stream())
+                .anyMatch(WorkloadEdits::pullsAlways)) {
+            notes.add(
+                    CheckResult.DEPLOYMENT
+                            + "An admission policy makes the pods pull an image at every start, so"
+                            + " a stopped server stays down while that registry is unavailable.");
+        }
         boolean addsCompanion =
                 hasMembers && api.find(Kind.POD, templates.names().companionPod()).isEmpty();
         ToDoubleFunction<String> need =
@@ -253,8 +278,43 @@ final class NextPodsCheck {
         }
     }
 
+    /** Admission may add to the requests of the next pods, and their nodes must have that room. */
+    private void room(List<JsonNode> next, List<Pod> old) throws InterruptedException {
+        for (String machine : machines) {
+            ObjectNode growth = Json.object();
+            for (String resource : List.of("cpu", "memory")) {
+                double most =
+                        next.stream()
+                                .mapToDouble(pod -> QuotaRoom.use(pod, resource))
+                                .max()
+                                .orElse(0);
+                double more =
+                        old.stream()
+                                .filter(pod -> pod.node().equals(machine))
+                                .mapToDouble(
+                                        pod ->
+                                                Math.max(
+                                                        0,
+                                                        most - QuotaRoom.use(pod.json(), resource)))
+                                .sum();
+                if (more > 1e-6) {
+                    growth.put(resource, QuotaRoom.quantity(resource, more));
+                }
+            }
+            try {
+                if (!growth.isEmpty()) {
+                    new HelperPods(api, waiter, templates()).proveRoom(machine, growth);
+                }
+            } catch (IOException e) {
+                String evidence = "the next pods ask %s for %s more, and %s";
+                add("no-room", evidence.formatted(machine, growth, e.getMessage()), ROOM_REMEDY);
+            }
+        }
+    }
+
     private JsonNode admitted(PodTemplates.WithSecret template) throws InterruptedException {
         ObjectNode pod = Json.pod(templates().names().trial(), template.template());
+        WorkloadEdits.useLocalImages(pod);
         for (JsonNode claim : workload.json().at("/spec/volumeClaimTemplates")) {
             String name = Json.name(claim);
             ObjectNode spec = pod.withObject("/spec");

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.catamaran.tool.upgrade.file.Kubernetes;
 import java.io.IOException;
 import java.net.URLEncoder;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -37,6 +38,15 @@ interface ObjectReader {
 
     default Optional<Pod> findPod(String name) throws IOException, InterruptedException {
         return find(Kind.POD, name).map(Pod::new);
+    }
+
+    /** The pods of these servers, as far as they exist. */
+    default List<Pod> pods(List<String> addresses) throws IOException, InterruptedException {
+        List<Pod> pods = new ArrayList<>();
+        for (String address : addresses) {
+            findPod(Kubernetes.pod(address)).ifPresent(pods::add);
+        }
+        return pods;
     }
 
     default List<JsonNode> list(Kind kind) throws IOException, InterruptedException {

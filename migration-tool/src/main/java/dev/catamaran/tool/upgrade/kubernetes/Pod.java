@@ -38,6 +38,16 @@ record Pod(JsonNode json) {
         return !Json.container(json, PodTemplates.MEMBER).isMissingNode();
     }
 
+    /**
+     * The Nacos image that the driver asked for. An admission policy may have rewritten the image
+     * field, so that is used only for the pods of earlier drivers, which have no annotation.
+     */
+    String requestedImage(String container) {
+        return json.at("/metadata/annotations")
+                .path(InterimTemplate.IMAGE)
+                .asString(image(container));
+    }
+
     boolean isOf(JsonNode template) {
         return digest().equals(PodTemplates.digest(template));
     }
@@ -71,9 +81,17 @@ record Pod(JsonNode json) {
         return Json.hasCondition(json, "Ready");
     }
 
+    /** Whether its probes pass. Unlike Ready, this does not wait for a readiness gate. */
+    boolean passesProbes() {
+        return Json.hasCondition(json, "ContainersReady");
+    }
+
     boolean hasCrashed(String container) {
-        return !isDeleted()
-                && (isTerminated(container) || status(container).path("restartCount").asInt(0) > 0);
+        return !isDeleted() && (isTerminated(container) || restarts(container) > 0);
+    }
+
+    int restarts(String container) {
+        return status(container).path("restartCount").asInt(0);
     }
 
     boolean runs(String container) {
@@ -94,7 +112,21 @@ record Pod(JsonNode json) {
 
     /** Whether a container waits for something that only a person can repair. */
     boolean isStuck() {
-        String reasons = "ImagePullBackOff|ErrImageNeverPull|InvalidImageName|CrashLoopBackOff";
+        return waitsFor("ErrImageNeverPull|InvalidImageName|CrashLoopBackOff");
+    }
+
+    /** Whether a pull has failed. The kubelet repeats it, so a server's pod may still start. */
+    boolean cannotPull() {
+        return waitsFor("ImagePullBackOff");
+    }
+
+    /** Whether its node has refused or evicted it. */
+    boolean isRejected() {
+        return Json.text(json, "/status/phase").equals("Failed")
+                && !Json.text(json, "/status/reason").isEmpty();
+    }
+
+    private boolean waitsFor(String reasons) {
         return waiting().anyMatch(one -> Json.text(one, "/reason").matches(reasons));
     }
 
@@ -107,14 +139,16 @@ record Pod(JsonNode json) {
     /** Why it does not serve, in the words of Kubernetes. */
     String problem() {
         if (isRunning() && !isReady()) {
-            return "it runs, but is not Ready. kubectl describe pod %s shows which probe fails"
-                    .formatted(name());
+            String cause = passesProbes() ? "readiness gate is closed" : "probe fails";
+            return "it runs, but is not Ready. kubectl describe pod %s shows which %s"
+                    .formatted(name(), cause);
         }
         Stream<JsonNode> scheduling =
                 Json.list(json, "/status/conditions").stream()
                         .filter(one -> Json.text(one, "/type").equals("PodScheduled"));
         String said =
-                Stream.concat(waiting(), scheduling)
+                Stream.of(Stream.of(json.path("status")), waiting(), scheduling)
+                        .flatMap(one -> one)
                         .map(one -> Json.text(one, "/reason") + " " + Json.text(one, "/message"))
                         .map(String::strip)
                         .filter(text -> !text.isEmpty())
@@ -135,6 +169,7 @@ record Pod(JsonNode json) {
     boolean hasImages() {
         List<JsonNode> all = Json.list(json, "/status/containerStatuses");
         return !isDeleted()
+                && !isRejected()
                 && !all.isEmpty()
                 && all.stream().noneMatch(one -> one.path("state").has("waiting"));
     }

@@ -9,7 +9,6 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,6 +37,9 @@ final class PodControl {
      */
     private static final Duration CONNECT_LIMIT = Duration.ofSeconds(140);
 
+    /** How long Java remembers that a name was unknown, as it is between two pods. */
+    private static final Duration NEGATIVE_DNS_CACHE = Duration.ofSeconds(11);
+
     /** Lists the unanswered connection attempts to a port. */
     static final String CONNECTING =
             "cat /proc/net/tcp /proc/net/tcp6 2>/dev/null | grep ':%04X 02 '; true";
@@ -46,6 +48,7 @@ final class PodControl {
     private final Waiter waiter;
     private final WorkloadControl set;
     private final PodData data;
+    private final FormerAddresses former;
     private final PodTemplates.WithSecret transitional;
     private final PodTemplates.WithSecret nacos2;
     private final Consumer<String> log;
@@ -53,9 +56,13 @@ final class PodControl {
     /** The mark of this run's latest start of a server in each pod. */
     private final Map<String, String> starts = new ConcurrentHashMap<>();
 
+    /** By its UID, since when DNS names a pod to which the peers pass calls for its predecessor. */
+    private final Map<String, Long> forwardedSinceMs = new ConcurrentHashMap<>();
+
     PodControl(
             WorkloadControl set,
             PodData data,
+            FormerAddresses former,
             PodTemplates.WithSecret transitional,
             PodTemplates.WithSecret nacos2,
             Consumer<String> log) {
@@ -63,6 +70,7 @@ final class PodControl {
         this.waiter = set.waiter();
         this.set = set;
         this.data = data;
+        this.former = former;
         this.transitional = transitional;
         this.nacos2 = nacos2;
         this.log = log;
@@ -78,11 +86,7 @@ final class PodControl {
 
     /** The pods that exist. */
     List<Pod> all() throws IOException, InterruptedException {
-        List<Pod> pods = new ArrayList<>();
-        for (String address : templates().addresses()) {
-            api.findPod(Kubernetes.pod(address)).ifPresent(pods::add);
-        }
-        return pods;
+        return api.pods(templates().addresses());
     }
 
     /** After a return by hand, the ConfigMap still names the servers of the earlier attempt. */
@@ -124,7 +128,7 @@ final class PodControl {
             choose(name, ChosenServer.NONE, await);
             data.saveStopped(name);
         }
-        if (!mayStay(pod, renew) && othersRunNacos1(name)) {
+        if (!mayStay(pod, renew) && othersRunNacos1(name) && !former.retire(pod)) {
             log.accept("  waiting until Nacos takes the stopped server for down");
             long end = began + refusalTime(templates().addresses().size()).toMillis();
             waiter.ticker().pause(Duration.ofMillis(Math.max(0, end - waiter.ticker().nowMs())));
@@ -204,8 +208,12 @@ final class PodControl {
             set.use(nacos2);
         }
         pod = waiter.forPod(pod.name(), Pod::isRunning);
+        boolean isForwarded = former.forwardTo(pod);
         data.restore(name);
         awaitDns(pod);
+        if (isForwarded) {
+            forwardedSinceMs.put(pod.uid(), waiter.ticker().nowMs());
+        }
         return pod;
     }
 
@@ -218,6 +226,7 @@ final class PodControl {
             }
             set.use(template);
             OperatorWorkload.protectRaftData(api, pod, templates().workload());
+            former.retire(pod);
             // only a Nacos 2.x server may still be running, and it needs time to leave
             api.delete(pod, pod.isNacos2() ? 10 : 1);
         }
@@ -263,6 +272,12 @@ final class PodControl {
         if (age.compareTo(DNS_CACHES.plus(CONNECT_LIMIT)) > 0 || !othersRunNacos1(pod.name())) {
             return "";
         }
+        Long forwardedMs = forwardedSinceMs.get(pod.uid());
+        if (forwardedMs != null) {
+            boolean isKnown =
+                    waiter.ticker().nowMs() - forwardedMs >= NEGATIVE_DNS_CACHE.toMillis();
+            return isKnown ? "" : "Nacos can resolve the pod's name again";
+        }
         if (age.compareTo(DNS_CACHES) < 0) {
             return "Nacos has forgotten the pod's old address";
         }
@@ -296,7 +311,7 @@ final class PodControl {
 
     void startNacos2(String name) throws IOException, InterruptedException {
         replace(name, nacos2, nacos2::made);
-        waiter.forPod(name, pod -> !pod.ip().isEmpty() && !pod.isStuck());
+        former.forwardTo(waiter.untilStarted(name));
     }
 
     /** The end of the log, if the server that this run started has ended by itself. */

@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 record PodRestart(
         ApiClient api,
         Waiter waiter,
+        FormerAddresses former,
         Kubernetes target,
         List<String> addresses,
         Consumer<String> log) {
@@ -18,22 +19,28 @@ record PodRestart(
 
     void stop(String name, boolean runsNacos3) throws IOException, InterruptedException {
         Pod old = waiter.forPod(name, pod -> !pod.isDeleted());
-        String image = Json.text(api.workload(target).nacos(), "/image");
-        if (!image.equals(old.image(target.container()).replace(InPlaceStop.SUFFIX, ""))) {
+        Workload workload = api.workload(target);
+        String image = Json.text(workload.nacos(), "/image");
+        String running = old.image(target.container()).replace(InPlaceStop.SUFFIX, "");
+        HelperPods helpers =
+                new HelperPods(api, waiter, new PodTemplates(workload, target, addresses));
+        if (!image.equals(running) && !helpers.admittedImage(image).equals(running)) {
             throw new IOException(
                     "the StatefulSet names the image %s, which is not the one that runs. Name the running one, or use catamaran upgrade"
                             .formatted(image));
         }
         signalPeerFinders(name, "STOP");
-        if (runsNacos3) {
+        if (!former.retire(old) && runsNacos3) {
             new InPlaceStop(api, waiter, addresses.size(), log).stop(old, target.container());
         }
         api.delete(old, STOP_SECONDS);
         waiter.forPod(name, pod -> !pod.uid().equals(old.uid()));
+        former.forwardTo(waiter.forPod(name, pod -> !pod.ip().isEmpty()));
     }
 
     void awaitStart(String name) throws IOException, InterruptedException {
-        waiter.untilReady(name);
+        // the pod is still out of its Services, for which a readiness gate would wait
+        waiter.untilProbed(name, Pod::passesProbes);
         signalPeerFinders(name, "CONT");
     }
 

@@ -21,6 +21,7 @@ record PodSwap(
         WorkloadControl set,
         PodControl pods,
         PodData data,
+        FormerAddresses former,
         Consumer<String> log,
         ContainerSettings settings,
         ReleaseImages images) {
@@ -61,7 +62,10 @@ record PodSwap(
             data.stopAndSaveChanges(pod, set.waiter().ticker(), log);
         }
         Pod old = set.waiter().forPod(pod, one -> !one.isDeleted());
-        if (request.involvesNacos3() && !next.made(old) && !templates().idle().made(old)) {
+        if (request.involvesNacos3()
+                && !next.made(old)
+                && !templates().idle().made(old)
+                && !former.retire(old)) {
             OperatorWorkload.protectRaftData(set.api(), old, templates().workload());
             new InPlaceStop(set.api(), set.waiter(), templates().addresses().size(), log)
                     .stop(old, container());
@@ -73,7 +77,7 @@ record PodSwap(
         String pod = Kubernetes.pod(request.address());
         WithSecret later = template(request.to());
         replace(pod, server == ServerRole.NEW ? later : earlier(request));
-        set.waiter().forPod(pod, one -> !one.ip().isEmpty() && !one.isStuck());
+        former.forwardTo(set.waiter().untilStarted(pod));
         if (pods.all().stream().anyMatch(one -> releaseOf(one).equals(Optional.of(request.to())))) {
             // a deleted pod of the later release must return as such, to read its data
             set.use(later);
@@ -112,13 +116,14 @@ record PodSwap(
                                         : "it has not been deleted";
                 set.waiter().until("the Deployment to end its pod", ended);
             }
+            former.retire(pod);
             set.api().delete(pod, templates().idle().made(pod) ? 1 : PodRestart.STOP_SECONDS);
         }
     }
 
     /** The release of the file that this pod runs; empty for the operator's own. */
     Optional<String> releaseOf(Pod pod) {
-        return Optional.ofNullable(images.releases().get(pod.image(container())))
-                .filter(release -> !pod.isOriginal());
+        return Optional.ofNullable(images.releases().get(pod.requestedImage(container())))
+                .filter(release -> !templates().original().made(pod));
     }
 }

@@ -4,6 +4,7 @@ import static dev.catamaran.tool.upgrade.kubernetes.Workload.DATA;
 import static dev.catamaran.tool.upgrade.kubernetes.Workload.mountPath;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.catamaran.tool.companion.ImageVariables;
 import dev.catamaran.tool.live.nacos.ServerApi;
 import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.upgrade.container.ContainerSettings;
@@ -19,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -49,6 +51,13 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
 
     private static final String SETTINGS_JSON = "SPRING_APPLICATION_JSON";
     private static final String SETTINGS = "/etc/catamaran-settings";
+
+    /**
+     * The labels and annotations that turn the sidecar of Istio, Linkerd or Kuma on or off, or set
+     * it up.
+     */
+    private static final Pattern MESH_KEY = Pattern.compile("(^|\\.)(istio|linkerd|kuma)\\.io/");
+
     static final List<String> PROBES = List.of("startupProbe", "livenessProbe", "readinessProbe");
 
     /** What a helper pod needs of the template to be scheduled and to reach the database. */
@@ -106,11 +115,7 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
         member.remove(List.of("ports", "lifecycle"));
         supervise(nacos, ChosenServer.NACOS1);
         supervise(member, ChosenServer.CATAMARAN);
-        // only one of the two runs, so the pod needs hardly more room than before
-        if (nacos.has("resources") && !nacos.path("resources").isEmpty()) {
-            nacos.withObject("/resources")
-                    .set("requests", Json.of(Map.of("cpu", "10m", "memory", "16Mi")));
-        }
+        shareRequests(nacos, member);
         member.set("readinessProbe", portProbe());
         mount(template, member, SETTINGS, "catamaran-settings", secretVolume(names().servers()));
         Json.addNamed(member, "env", "UPGRADE_POD_NAME")
@@ -130,6 +135,26 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
             secret.put(pod.getKey(), Json.canonical(JsonMapper.shared().readTree(process)));
         }
         return stamped(template, names().servers(), secret);
+    }
+
+    /**
+     * Only one of the two containers runs a server, so the pod must need no more room than before.
+     */
+    private static void shareRequests(ObjectNode nacos, ObjectNode member) {
+        if (nacos.path("resources").isEmpty()) {
+            return;
+        }
+        ObjectNode least = Json.object();
+        for (String resource : List.of("cpu", "memory")) {
+            double whole = QuotaRoom.use(member, resource, false);
+            double part = Math.min(whole, resource.equals("cpu") ? 0.01 : 16 << 20);
+            if (whole > 0) {
+                least.put(resource, QuotaRoom.quantity(resource, part));
+                member.withObject("/resources/requests")
+                        .put(resource, QuotaRoom.quantity(resource, whole - part));
+            }
+        }
+        nacos.withObject("/resources").set("requests", least);
     }
 
     /** The operator's own template. */
@@ -232,6 +257,7 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
         nacos.set("resources", helperResources("512Mi"));
         Map<String, String> secret = overlay(nacos, name, variables, settings);
         template.withArray("/spec/containers").add(nacos);
+        WorkloadEdits.useLocalImages(template);
         return stamped(template, name, secret);
     }
 
@@ -260,6 +286,17 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
         WorkloadEdits.requireNodes(template, nodes);
         ObjectNode sleeper = addSleeper(template, MEMBER, target.image());
         mount(template, sleeper, DATA, "data", claimVolume(names().data()));
+        return template;
+    }
+
+    /** A pod that asks a node for this much room. */
+    ObjectNode roomProbe(String node, JsonNode requests) {
+        ObjectNode template = helperPod(names().probe());
+        template.withObject("/spec").put("nodeName", node).put("restartPolicy", "Never");
+        ObjectNode resources =
+                addSleeper(template, MEMBER, target.image()).withObject("/resources");
+        resources.set("requests", requests).set("limits", requests);
+        WorkloadEdits.useLocalImages(template);
         return template;
     }
 
@@ -303,7 +340,12 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
     /** A template without containers. No selector of the operator's matches it. */
     ObjectNode helperPod(String name) {
         ObjectNode template = Json.object();
-        template.withObject("/metadata/labels").put("app", name).put(HELPER_LABEL, workload.name());
+        template.withObject("/metadata")
+                .set("annotations", helperMetadata("annotations", target.podAnnotations()));
+        template.withObject("/metadata")
+                .set(
+                        "labels",
+                        helperMetadata("labels", target.podLabels()).setAll(helperSelector(name)));
         ObjectNode spec = (ObjectNode) workload.template().path("spec").deepCopy();
         spec.retain(SHARED_WITH_HELPERS).put("automountServiceAccountToken", false);
         template.set("spec", spec);
@@ -311,6 +353,21 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
             template.withObject("/spec/affinity").set("nodeAffinity", nodes.deepCopy());
         }
         return template;
+    }
+
+    /** The labels that tell a helper pod from all others. */
+    ObjectNode helperSelector(String name) {
+        return Json.object().put("app", name).put(HELPER_LABEL, workload.name());
+    }
+
+    /** A helper must be in a service mesh if the servers are, and outside it if they are not. */
+    private ObjectNode helperMetadata(String kind, Map<String, String> ofFile) {
+        ObjectNode entries = Json.object();
+        workload.template().at("/metadata/" + kind).properties().stream()
+                .filter(entry -> MESH_KEY.matcher(entry.getKey()).find())
+                .forEach(entry -> entries.set(entry.getKey(), entry.getValue()));
+        ofFile.forEach(entries::put);
+        return entries;
     }
 
     ObjectNode helperContainer(String name, String image, List<String> command, String memory) {
@@ -396,7 +453,7 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
             ContainerSettings settings) {
         Map<String, String> secret = new TreeMap<>();
         String json = variables.getOrDefault(SETTINGS_JSON, "");
-        for (Map.Entry<String, String> variable : variables.entrySet()) {
+        for (Map.Entry<String, String> variable : renameSecrets(container, variables).entrySet()) {
             String name = variable.getKey();
             String value = variable.getValue();
             JsonNode entry = Json.named(container.path("env"), name);
@@ -431,6 +488,30 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
         ObjectNode source = container.withArrayProperty("envFrom").addObject();
         source.putObject("secretRef").put("name", secretName);
         return secret;
+    }
+
+    /**
+     * Has the operator's own source fill each {@link ImageVariables#PRIVATE private} variable, so
+     * that changing the secret there still works. Returns the variables that remain to be set.
+     */
+    private Map<String, String> renameSecrets(ObjectNode container, Map<String, String> variables) {
+        Map<String, String> rest = new TreeMap<>(variables);
+        for (String name : ImageVariables.TRACED) {
+            String renamed = ImageVariables.PRIVATE + name;
+            if (!workload.gives(name) || !workload.variable(name).equals(variables.get(renamed))) {
+                continue;
+            }
+            rest.remove(renamed);
+            if (Json.named(container.path("env"), name) instanceof ObjectNode entry) {
+                entry.put("name", renamed);
+            } else {
+                // the value comes from envFrom, where the driver's Secret would hide it
+                setVariable(container, renamed, "$(" + name + ")");
+                setVariable(container, name, ImageVariables.PLACEHOLDER);
+                rest.remove(name);
+            }
+        }
+        return rest;
     }
 
     /**

@@ -55,15 +55,26 @@ final class QuotaRoom {
         }
         String name = resource.replaceFirst("^(requests|limits)\\.", "");
         ToDoubleFunction<JsonNode> own =
-                container -> {
-                    JsonNode request = container.at("/resources/requests").path(name);
-                    // a missing request defaults to the limit
-                    boolean byLimit = resource.startsWith("limits.") || request.isMissingNode();
-                    return amount(byLimit ? container.at("/resources/limits").path(name) : request);
-                };
+                container -> use(container, name, resource.startsWith("limits."));
         return Math.max(
                 pod.at("/spec/containers").valueStream().mapToDouble(own).sum(),
                 pod.at("/spec/initContainers").valueStream().mapToDouble(own).max().orElse(0));
+    }
+
+    /** A container's limit or request of cpu or memory. A missing request defaults to the limit. */
+    static double use(JsonNode container, String name, boolean limit) {
+        JsonNode request = container.at("/resources/requests").path(name);
+        return amount(
+                limit || request.isMissingNode()
+                        ? container.at("/resources/limits").path(name)
+                        : request);
+    }
+
+    /** An amount of cpu or memory, as a pod names it. */
+    static String quantity(String name, double amount) {
+        return name.equals("cpu") || amount % (1 << 20) == 0
+                ? text(name, amount)
+                : Long.toString(Math.round(amount));
     }
 
     private static double amount(JsonNode quantity) {

@@ -1,14 +1,7 @@
 package dev.catamaran.tool.upgrade.kubernetes;
 
-import dev.catamaran.tool.upgrade.TrafficControl;
-import dev.catamaran.tool.upgrade.TrafficControl.Access;
 import dev.catamaran.tool.upgrade.file.Kubernetes;
-import dev.catamaran.tool.upgrade.traffic.RequestTimer;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +15,7 @@ import tools.jackson.databind.JsonNode;
  * Services also select a label that only the other pods have. The Service that gives the pods their
  * names stays as it is.
  */
-final class ServiceEndpoints implements TrafficControl {
+final class ServiceEndpoints {
 
     static final String LABEL = "catamaran-serving";
 
@@ -50,10 +43,10 @@ final class ServiceEndpoints implements TrafficControl {
                 .toList();
     }
 
-    @Override
-    public synchronized boolean restrict(String address, Access access)
+    /** Returns false if there is no Service that a pod could leave. */
+    synchronized boolean setServing(String address, boolean serves)
             throws IOException, InterruptedException {
-        if (access == Access.EVERYONE) {
+        if (serves) {
             excluded.remove(address);
         } else {
             excluded.add(address);
@@ -101,42 +94,8 @@ final class ServiceEndpoints implements TrafficControl {
         }
     }
 
-    @Override
-    public boolean sendLater(String address, String request)
-            throws IOException, InterruptedException {
-        return new RequestTimer(script -> run(Kubernetes.pod(address), script), address)
-                .set(request);
-    }
-
-    private String run(String pod, String script) throws IOException, InterruptedException {
-        Path input = Files.createTempFile("catamaran-script", ".sh");
-        try {
-            ByteArrayOutputStream out = new ByteArrayOutputStream();
-            Files.writeString(input, script);
-            api.get().exec(pod, target.container(), "bash -s", Optional.of(input), out);
-            return out.toString(StandardCharsets.UTF_8);
-        } finally {
-            Files.delete(input);
-        }
-    }
-
-    @Override
-    public List<String> describe() throws InterruptedException {
-        String others =
-                "Clients that name pods, or use the StatefulSet's own Service, can reach a server"
-                        + " while it stops and starts, and may read old configs for some seconds. A"
-                        + " second Service with a cluster IP prevents that.";
-        try {
-            List<String> names = services().stream().map(Json::name).toList();
-            return names.isEmpty()
-                    ? List.of(others)
-                    : List.of(
-                            ROUTINE
-                                    + "the Services %s also select the label %s, which only the other pods have."
-                                            .formatted(names, LABEL),
-                            others);
-        } catch (IOException e) {
-            return List.of("The Services cannot be read: " + e.getMessage());
-        }
+    /** The names of the Services that a pod can leave. */
+    List<String> names() throws IOException, InterruptedException {
+        return services().stream().map(Json::name).toList();
     }
 }

@@ -36,6 +36,16 @@ record Waiter(ObjectReader objects, Duration limit, Ticker ticker) {
 
     /** Waits for a pod of this name that is as wanted, and gives up at once if it is stuck. */
     Pod forPod(String name, Predicate<Pod> wanted) throws IOException, InterruptedException {
+        return forPod(name, wanted, Pod::isStuck);
+    }
+
+    /** Waits for a pod that no controller replaces, and that runs before any server has stopped. */
+    Pod forHelper(String name, Predicate<Pod> wanted) throws IOException, InterruptedException {
+        return forPod(name, wanted, pod -> pod.isStuck() || pod.cannotPull() || pod.isRejected());
+    }
+
+    private Pod forPod(String name, Predicate<Pod> wanted, Predicate<Pod> hopeless)
+            throws IOException, InterruptedException {
         Pod[] found = new Pod[1];
         Condition isWanted =
                 () -> {
@@ -47,7 +57,7 @@ record Waiter(ObjectReader objects, Duration limit, Ticker ticker) {
                     if (wanted.test(pod)) {
                         return "";
                     }
-                    if (pod.isStuck() && !pod.isDeleted()) {
+                    if (hopeless.test(pod) && !pod.isDeleted()) {
                         throw new IOException(
                                 "the pod %s cannot start: %s".formatted(name, pod.problem()));
                     }
@@ -57,9 +67,18 @@ record Waiter(ObjectReader objects, Duration limit, Ticker ticker) {
         return found[0];
     }
 
+    /** Waits until a pod's containers have been created, however long its pulls back off. */
+    Pod untilStarted(String name) throws IOException, InterruptedException {
+        return forPod(name, pod -> !pod.ip().isEmpty() && pod.hasImages());
+    }
+
     /** Waits until a pod is Ready. The initial delays of its probes extend the limit. */
     void untilReady(String name) throws IOException, InterruptedException {
+        untilProbed(name, Pod::isReady);
+    }
+
+    void untilProbed(String name, Predicate<Pod> wanted) throws IOException, InterruptedException {
         Duration delay = forPod(name, pod -> !pod.isDeleted()).probeDelay();
-        new Waiter(objects, limit.plus(delay), ticker).forPod(name, Pod::isReady);
+        new Waiter(objects, limit.plus(delay), ticker).forPod(name, wanted);
     }
 }

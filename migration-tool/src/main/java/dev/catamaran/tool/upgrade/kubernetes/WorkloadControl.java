@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -66,8 +68,10 @@ record WorkloadControl(ApiClient api, Waiter waiter, PodTemplates templates) {
 
     /** From now on, a new pod comes from this template. */
     void use(PodTemplates.WithSecret next) throws IOException, InterruptedException {
-        if (PodTemplates.digest(live().at("/spec/template"))
-                .equals(PodTemplates.digest(next.template()))) {
+        JsonNode current = live().at("/spec/template");
+        // any change of a Deployment's template would replace its pod
+        if (PodTemplates.digest(current).equals(PodTemplates.digest(next.template()))
+                && (InterimTemplate.isInterim(current) || workload().kind() == Kind.DEPLOYMENT)) {
             return;
         }
         api.apply(Kind.SECRET, next.secretObject());
@@ -78,8 +82,21 @@ record WorkloadControl(ApiClient api, Waiter waiter, PodTemplates templates) {
             }
             api.apply(Kind.CONFIG_MAP, choices);
         }
+        setAndAwait(interim(next.template()));
+    }
+
+    private JsonNode interim(JsonNode template) throws IOException, InterruptedException {
+        Set<String> nodes = new TreeSet<>();
+        for (Pod pod : api.pods(templates.addresses())) {
+            nodes.add(pod.node());
+        }
+        nodes.remove("");
+        return InterimTemplate.of(template, workload().container(), nodes);
+    }
+
+    private void setAndAwait(JsonNode template) throws IOException, InterruptedException {
         long generation =
-                set(next.template(), interimStrategy(), false).at("/metadata/generation").asLong();
+                set(template, interimStrategy(), false).at("/metadata/generation").asLong();
         Waiter.Condition seen =
                 () ->
                         live().at("/status/observedGeneration").asLong(0) >= generation
@@ -90,7 +107,7 @@ record WorkloadControl(ApiClient api, Waiter waiter, PodTemplates templates) {
 
     /** Asks the API server whether it would take a template. */
     void tryTemplate(JsonNode template) throws IOException, InterruptedException {
-        set(template, interimStrategy(), true);
+        set(interim(template), interimStrategy(), true);
     }
 
     private JsonNode set(JsonNode template, JsonNode strategy, boolean dryRun)
@@ -131,12 +148,32 @@ record WorkloadControl(ApiClient api, Waiter waiter, PodTemplates templates) {
             JsonNode strategy =
                     unfilled ? declared.path(workload().strategyKey()) : workload().strategy();
             boolean isDeployment = workload().kind() == Kind.DEPLOYMENT;
+            if (current && !isDeployment) {
+                setAndAwait(next);
+                markAsCurrent(pods);
+            }
             set(isDeployment ? live : next, current ? strategy : interimStrategy(), false);
         }
         api.delete(Kind.DISRUPTION_BUDGET, names().upgrade());
         if (pods.stream().noneMatch(Pod::isTransitional)) {
             api.delete(Kind.CONFIG_MAP, names().servers());
             api.delete(Kind.SECRET, names().servers());
+        }
+    }
+
+    /**
+     * Labels the pods of an {@link InterimTemplate} with the StatefulSet's current revision. They
+     * differ from it only in where they get their images, which is no reason for a rolling update.
+     */
+    private void markAsCurrent(List<Pod> pods) throws IOException, InterruptedException {
+        String revision = Json.text(live(), "/status/updateRevision");
+        for (Pod pod : pods) {
+            if (InterimTemplate.isInterim(pod.json())) {
+                api.change(
+                        Kind.POD,
+                        pod.name(),
+                        add("/metadata/labels/controller-revision-hash", revision));
+            }
         }
     }
 }

@@ -67,16 +67,26 @@ final class WorkloadEdits {
     /** Uses the images that these nodes have already. */
     static Workload withLocalImages(Workload workload, Set<String> nodes) {
         Workload copy = editableCopy(workload);
-        Workload.containers(copy.template()).stream()
+        useLocalImages(copy.template());
+        preferNodes(copy.template(), nodes);
+        return copy;
+    }
+
+    static void useLocalImages(JsonNode template) {
+        Workload.containers(template).stream()
                 .filter(WorkloadEdits::pullsAlways)
                 .forEach(one -> ((ObjectNode) one).put("imagePullPolicy", "IfNotPresent"));
+    }
+
+    static void preferNodes(JsonNode template, Set<String> nodes) {
         String preferred =
                 "/spec/affinity/nodeAffinity/preferredDuringSchedulingIgnoredDuringExecution";
         for (String node : nodes) {
-            ObjectNode entry = copy.template().withArray(preferred).addObject();
-            entry.put("weight", 100).set("preference", term(node));
+            if (!template.at(preferred).findValues("preference").contains(term(node))) {
+                ObjectNode entry = template.withArray(preferred).addObject();
+                entry.put("weight", 100).set("preference", term(node));
+            }
         }
-        return copy;
     }
 
     static boolean pullsAlways(JsonNode container) {

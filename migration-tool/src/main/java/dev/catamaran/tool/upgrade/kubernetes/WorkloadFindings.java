@@ -89,14 +89,18 @@ record WorkloadFindings(Workload workload, List<Finding> findings) {
 
     private void networkPolicies(List<JsonNode> policies) {
         for (JsonNode policy : policies) {
-            if (workload.hasLabels(policy.at("/spec/podSelector/matchLabels"))) {
+            // a policy of the database selects the servers among its sources
+            if (policy.path("spec").findValues("podSelector").stream()
+                    .anyMatch(selector -> workload.hasLabels(selector.path("matchLabels")))) {
                 add(
                         "network-policy",
                         "the NetworkPolicy %s may apply to the servers"
                                 .formatted(Json.name(policy)),
-                        ("allow 9848 from clients, 9849 between the servers, and all traffic"
-                                        + " between them and the pods labelled %s=%s. Then give"
-                                        + " --accept network-policy")
+                        ("allow clients to reach the servers at 9848, and at 8080 for the console"
+                             + " of 3.x. Allow 7848 and 9849 between the servers. Allow the pods"
+                             + " labelled %s=%s all traffic with each other and with the servers,"
+                             + " and let them reach DNS, the API server and the database, also in"
+                             + " another namespace. Then give --accept network-policy")
                                 .formatted(PodTemplates.HELPER_LABEL, workload.name()));
             }
         }

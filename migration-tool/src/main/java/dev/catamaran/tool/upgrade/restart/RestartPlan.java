@@ -175,10 +175,8 @@ final class RestartPlan {
         addIf(keepsTokens, Readiness.REQUIRE_TOKENS);
         addIf(!goesBack(), Readiness.REQUIRE_FINGERPRINT);
         addIf(facts.has(CONFIGS) && step.kind() == Step.Kind.NACOS2, ConfigRouting.ALLOW_UPSTREAM);
-        // a packet filter could refuse the platform's probe, so it opens first
-        addIf(isNacos && facts.has(PACKET_FILTER), ClientAccess.ADMIT);
-        addIf(isNacos, awaitProbes());
-        addIf(isNacos && !facts.has(PACKET_FILTER), ClientAccess.ADMIT);
+        // a packet filter could refuse a probe, and a readiness gate waits for the pod's Services
+        addIf(isNacos, ClientAccess.ADMIT, awaitProbes());
         add(Readiness.SETTLE);
     }
 

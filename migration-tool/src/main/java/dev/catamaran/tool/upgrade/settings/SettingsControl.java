@@ -5,7 +5,7 @@ import java.io.IOException;
 /** A platform's means to change the settings of a running Nacos server. */
 public interface SettingsControl {
 
-    /** A container's file is often mounted, so that it is read-only, shared or not watched. */
+    /** For the operator's own commands. */
     SettingsControl NONE = (address, setting, on) -> Result.UNSUPPORTED;
 
     /** How a change has ended. */
@@ -20,7 +20,8 @@ public interface SettingsControl {
         NOT_WRITABLE(
                 "conf/application.properties is no plain file that the server's user owns and can"
                         + " write"),
-        UNSUPPORTED("that needs the platform hosts, with flock");
+        MOUNTED("conf/application.properties is mounted into the container"),
+        UNSUPPORTED("that needs a built-in platform, and the program flock beside the server");
 
         final String reason;
 

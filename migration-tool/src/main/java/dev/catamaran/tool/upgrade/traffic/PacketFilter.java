@@ -11,6 +11,7 @@ import dev.catamaran.tool.upgrade.file.UpgradeFile;
 import dev.catamaran.tool.upgrade.file.Way;
 import java.io.IOException;
 import java.net.DatagramSocket;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +27,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
- * Controls traffic with {@code filter.sh} and {@code timer.sh}, on hosts and in local containers.
+ * Controls traffic with {@code filter.sh} and {@code timer.sh}, on hosts, in containers and in
+ * pods.
  */
 public final class PacketFilter implements TrafficControl {
 
@@ -41,8 +43,14 @@ public final class PacketFilter implements TrafficControl {
      * A node's network.
      *
      * @param pid a process whose network namespace the shell must enter; empty for its own
+     * @param kubelet the address of the machine whose probes must pass; empty outside Kubernetes
      */
-    public record Network(Bash shell, String pid) {}
+    public record Network(Bash shell, String pid, String kubelet) {
+
+        public Network(Bash shell, String pid) {
+            this(shell, pid, "");
+        }
+    }
 
     /** How a platform reaches its nodes. */
     public interface Nodes {
@@ -51,6 +59,11 @@ public final class PacketFilter implements TrafficControl {
 
         /** A shell in which the server's own address reaches it. */
         Bash shell(String address) throws IOException, InterruptedException;
+
+        /** The IP address of the server at an address. */
+        default InetAddress resolve(String address) throws IOException, InterruptedException {
+            return HostNames.resolve(member(address).host());
+        }
 
         /** Every IP address from which a server or the companion may call. */
         Set<String> peers() throws IOException, InterruptedException;
@@ -158,14 +171,14 @@ public final class PacketFilter implements TrafficControl {
         variables.put("seconds", Long.toString(rules.lifetime().toSeconds()));
         variables.put("pid", network.get().pid());
         variables.put("name", "catamaran_" + server.port() + rules.suffix());
-        String ip =
-                file.way() == Way.SINGLE ? "" : HostNames.resolve(server.host()).getHostAddress();
-        variables.put("address", ip);
+        InetAddress ip = nodes.resolve(address);
+        variables.put("address", file.way() == Way.SINGLE ? "" : ip.getHostAddress());
+        variables.put("kubelet", network.get().kubelet());
         variables.put("port", Integer.toString(server.port()));
         Stream<String> ports = file.addresses().stream().map(one -> "" + member(one).port());
         variables.put("ports", ports.distinct().collect(joining(" ")));
         variables.put("context", file.contextPath());
-        variables.put("driver", ownAddress(server));
+        variables.put("driver", ownAddress(new InetSocketAddress(ip, server.port())));
         variables.put("peers", String.join(" ", rules.peers()));
         variables.put("proxies", Balancers.PROXIES);
         variables.put("proxy_users", String.join(" ", balancersAt(node).proxyUsers()));
@@ -183,9 +196,9 @@ public final class PacketFilter implements TrafficControl {
     }
 
     /** The source address of the driver's calls. Connecting a UDP socket sends nothing. */
-    private static String ownAddress(Member server) throws IOException {
+    private static String ownAddress(InetSocketAddress server) throws IOException {
         try (DatagramSocket socket = new DatagramSocket()) {
-            socket.connect(new InetSocketAddress(HostNames.resolve(server.host()), server.port()));
+            socket.connect(server);
             return socket.getLocalAddress().getHostAddress().replaceFirst("%.*", "");
         }
     }
@@ -227,18 +240,24 @@ public final class PacketFilter implements TrafficControl {
                         ProcessHandle.allProcesses()
                                 .filter(PacketFilter::sharesNetwork)
                                 .flatMap(process -> process.info().commandLine().stream())));
-        if (file.way() != Way.SINGLE) {
-            notes.add(
-                    file.addresses().stream().anyMatch(this::canDelayWrites)
-                            ? "When a server leaves or returns, HTTP naming writes wait for up to 7"
-                                    + " s, and at some stops 14 s. A caller with a shorter timeout"
-                                    + " fails, and its write can arrive late. A heartbeat can fail"
-                                    + " meanwhile, which expires nothing. delay-writes: false turns"
-                                    + " the delay off."
-                            : "Some HTTP naming writes fail when a server leaves or returns. To"
-                                  + " prevent that, the driver needs delay-writes: true, and a host"
-                                  + " or container with a packet filter for each server.");
-        }
+        notes.addAll(describeDelay(file, file.addresses().stream().anyMatch(this::canDelayWrites)));
         return notes.stream().distinct().toList();
+    }
+
+    /** What applications notice of the delay of writes, or of its absence. */
+    public static List<String> describeDelay(UpgradeFile file, boolean delays) {
+        if (file.way() == Way.SINGLE) {
+            return List.of();
+        }
+        return List.of(
+                delays
+                        ? "When a server leaves or returns, HTTP naming writes wait for up to 7"
+                                + " s, and at some stops 14 s. A caller with a shorter timeout"
+                                + " fails, and its write can arrive late. A heartbeat can fail"
+                                + " meanwhile, which expires nothing. delay-writes: false turns"
+                                + " the delay off."
+                        : "Some HTTP naming writes fail when a server leaves or returns. To"
+                                + " prevent that, the driver needs delay-writes: true, and a host"
+                                + " or container with a packet filter for each server.");
     }
 }

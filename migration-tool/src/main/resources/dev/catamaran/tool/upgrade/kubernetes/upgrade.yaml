@@ -15,6 +15,9 @@ kubernetes:
   # "" is the default class.
   storage-class: ""
   storage-size: 5Gi
+  # For the pods that the driver adds, if your policies demand labels or annotations.
+  pod-labels: {}
+  pod-annotations: {}
   # Gets the report, and the manifest to use afterwards.
   dir: catamaran-upgrade
 

@@ -12,6 +12,7 @@
 #   ports        the HTTP ports of all servers
 #   context      the context path
 #   driver       the driver's IP address
+#   kubelet      in a pod, the address of its node, whose probes must pass; else empty
 #   peers        the IP addresses of all servers
 #   proxies      a pattern for the names of proxy programs
 #   proxy_users  the ids of the users that run proxies here
@@ -36,6 +37,13 @@ privileged() {
     if [ "$EUID" = 0 ]; then "$@"; else sudo -n "$@"; fi
 }
 
+# Depending on the network plugin, the kubelet calls from its node's address or from the pod's gateway.
+probe_sources() {
+    [ -n "${kubelet:-}" ] || return 0
+    echo "$kubelet"
+    { ip -4 route show default; ip -6 route show default; } | awk '$2 == "via" { print $3 }'
+}
+
 fence_rules() {
     local one
     if [ "$action" = isolated ]; then
@@ -49,7 +57,7 @@ fence_rules() {
     fi
     # the clients of a floating address have no other server to try
     [ -z "$own_address" ] || rule in return not-to="$own_address"
-    for one in $driver; do rule in return from="$one"; done
+    for one in $driver $(probe_sources); do rule in return from="$one"; done
     rule in return loopback port="$port"
     [[ $action = *peers ]] || rule in reject port="$port"
     for one in $peers; do rule in return from="$one" port="$port"; done

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import dev.catamaran.tool.companion.AuthSecretSeed;
+import dev.catamaran.tool.companion.ImageVariables;
 import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.node.StartupProgress;
 import dev.catamaran.tool.upgrade.plan.Finding;
@@ -118,7 +119,16 @@ class ContainerSettingsTest {
         ContainerSettings settings =
                 container.read().forRelease("3.0.3", Optional.empty(), List.of());
         assertThat(checks(Map.of("nacos1:8848", settings), true)).isEmpty();
-        assertThat(settings.nacos2()).containsEntry("NACOS_AUTH_TOKEN", TOKEN);
+        for (Map<String, String> variables : List.of(settings.nacos2(), settings.trial())) {
+            assertThat(ImageVariables.TRACED)
+                    .as("what the start script prints")
+                    .map(variables::get)
+                    .containsOnly("unused");
+            assertThat(variables).containsEntry("PRIVATE_NACOS_AUTH_TOKEN", TOKEN);
+            assertThat(variables.get("SPRING_APPLICATION_JSON"))
+                    .contains(
+                            "${PRIVATE_NACOS_AUTH_TOKEN}", "${PRIVATE_NACOS_AUTH_IDENTITY_VALUE}");
+        }
         assertThat(settings.nacos2().get("SPRING_APPLICATION_JSON"))
                 .contains(
                         "retention.days\":\"7",
@@ -135,12 +145,12 @@ class ContainerSettingsTest {
         container.options.remove("-Dnacos.core.auth.enabled=true");
         container.variables.put("NACOS_AUTH_TOKEN", "");
         Map<String, String> variables = variablesOfNacos3(first);
-        assertThat(Base64.getDecoder().decode(variables.get("NACOS_AUTH_TOKEN")))
+        assertThat(Base64.getDecoder().decode(variables.get("PRIVATE_NACOS_AUTH_TOKEN")))
                 .hasSizeGreaterThanOrEqualTo(32);
         assertThat(variables).isEqualTo(variablesOfNacos3(first));
         assertThat(variablesOfNacos3(second))
                 .as("another cluster with the same settings")
-                .doesNotContainValue(variables.get("NACOS_AUTH_TOKEN"));
+                .doesNotContainValue(variables.get("PRIVATE_NACOS_AUTH_TOKEN"));
         assertThat(variables.get("SPRING_APPLICATION_JSON"))
                 .contains("auth.console.enabled\":\"${nacos.core.auth.enabled}");
         assertThat(variables).containsEntry("NACOS_AUTH_ENABLE", "false");
@@ -160,6 +170,21 @@ class ContainerSettingsTest {
                         : Base64.getDecoder().decode(stock.substring(0, 68));
         assertThat(Base64.getDecoder().decode(container.read().nacos2().get("NACOS_AUTH_TOKEN")))
                 .isEqualTo(key);
+    }
+
+    @Test
+    void aSecretAmongTheJavaOptionsIsNamedAndNotShown() throws Exception {
+        container.options.add("-Ddb.password.0=" + PASSWORD);
+
+        assertThat(
+                        ContainerSettings.judge(
+                                        Map.of("nacos1:8848", container.read()),
+                                        true,
+                                        false,
+                                        Set.of())
+                                .notes())
+                .anyMatch(note -> note.contains("print [db.password.0] to the container's log"))
+                .noneMatch(note -> note.contains(PASSWORD));
     }
 
     @Test

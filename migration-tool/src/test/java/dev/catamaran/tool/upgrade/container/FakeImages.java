@@ -53,11 +53,7 @@ public record FakeImages(ScenarioRun run, int port) {
                         .collect(Collectors.joining())
                 + run.scenario()
                         .way()
-                        .settings(
-                                "nacos-companion:" + port,
-                                "/nacos",
-                                List.of(),
-                                !platform.equals("kubernetes"))
+                        .settings("nacos-companion:" + port, "/nacos", List.of())
                         .replace("soak: 10m", "soak: 1m")
                         .replace("start: 5m", "start: 1m");
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.catamaran.tool.upgrade.process.CommandProcess;
+import dev.catamaran.tool.upgrade.settings.ScriptedSettings;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -90,6 +91,34 @@ class LiveSettingsScriptTest {
                                     .containsSubsequence("=0", "=3");
                             assertFileIs(OWN);
                         });
+    }
+
+    /** The images of Nacos 2.3 to 3.1 are Alpine's. Debian's BusyBox lacks only their flock. */
+    @Test
+    void itWorksInAContainerWithTheProgramsOfBusyBox() throws Exception {
+        String script =
+                """
+                set -eu; mkdir bin; ln -s "$(command -v flock)" "$BASH" bin/
+                for name in $(busybox --list); do [ -e "bin/$name" ] || ln -s "$(command -v busybox)" "bin/$name"; done
+                PATH=$PWD/bin
+                """
+                        + ScriptedSettings.SCRIPT
+                        + "change_in_container option probe 0 3; change_in_container a.b-c 0 0 3";
+        org.junit.jupiter.api.Assumptions.assumeTrue(
+                Boolean.getBoolean("require.programs") || Files.exists(Path.of("/bin/busybox")),
+                "no BusyBox");
+
+        CommandProcess.Output output =
+                CommandProcess.capture(
+                        new ProcessBuilder(BASH, "-c", script).directory(home.toFile()),
+                        CommandProcess.Input.NONE,
+                        Duration.ofMinutes(1));
+
+        assertThat(output.outOrFail("").lines())
+                .containsExactly("result=SET_BY_OPERATOR", "result=RELOADED");
+        assertThat(Files.readString(file, ISO_8859_1)).isEqualTo(OWN);
+        assertThat(Files.getLastModifiedTime(file).toMillis() / 1000)
+                .isEqualTo(MODIFIED.toMillis() / 1000);
     }
 
     @Test

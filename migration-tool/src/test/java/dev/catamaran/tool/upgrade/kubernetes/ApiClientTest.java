@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -53,7 +54,9 @@ class ApiClientTest {
                         SSLContext.getDefault(),
                         URI.create("http://127.0.0.1:" + server.getAddress().getPort()),
                         Files.writeString(folder.resolve("token"), "abc\n"),
-                        new Kubernetes("", "shop", "nacos", false, "", "", "", "", "", ""),
+                        new Kubernetes(
+                                "", "shop", "nacos", false, "", "", "", "", "", "", Map.of(),
+                                Map.of()),
                         Duration.ofMinutes(1));
     }
 

@@ -23,10 +23,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 import javax.net.ssl.SSLContext;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** An API server whose controllers replace a pod at once. Each request is a point for faults. */
 final class FakeKubernetes extends ApiClient {
+
+    private static final String REVISION = "/metadata/labels/controller-revision-hash";
 
     /** By RESOURCE/NAME. */
     final Map<String, ObjectNode> objects = new TreeMap<>();
@@ -35,6 +38,25 @@ final class FakeKubernetes extends ApiClient {
     final Map<String, FakePod> pods = new TreeMap<>();
 
     boolean targetFailsProbes;
+
+    /** Whether admission gives the images of each pod a digest. */
+    boolean pinsImages;
+
+    /** Whether no image can be pulled while the driver controls the pods. */
+    boolean losesRegistry;
+
+    /** Whether a pod becomes Ready only once the clients' Service selects it. */
+    boolean hasReadinessGate;
+
+    /** For how many looks at its pod a container outlives the change of its image. */
+    int preStopLooks;
+
+    boolean allowsEphemeralContainers = true;
+
+    /** The CPU that the node has left for a pod that is placed by its name. */
+    double freeCpu = Double.MAX_VALUE;
+
+    private final Map<String, Integer> stopping = new HashMap<>();
 
     private final ObjectNode workload;
     private final boolean isDeployment;
@@ -64,11 +86,15 @@ final class FakeKubernetes extends ApiClient {
     private void reconcile() {
         JsonNode template = workload.at("/spec/template");
         String strategy = Json.text(new Workload(workload, "server").strategy(), "/type");
+        String revision = "r" + Json.canonical(template).hashCode();
+        workload.withObject("/status")
+                .put("currentRevision", revision)
+                .put("updateRevision", revision);
         for (String address : addresses) {
             String name = Kubernetes.pod(address);
             if (pods.containsKey(name)
                     && !strategy.equals("OnDelete")
-                    && !pods.get(name).template.equals(template)) {
+                    && !Json.text(pods.get(name).json, REVISION).equals(revision)) {
                 assertThat(strategy)
                         .as("the strategy by which a pod is replaced")
                         .isEqualTo("Recreate");
@@ -78,6 +104,7 @@ final class FakeKubernetes extends ApiClient {
                 ObjectNode pod =
                         start(name, isDeployment ? "nacos-hash-" + created : name, template);
                 pod.withArray("/metadata/ownerReferences").addObject().put("name", "nacos-hash");
+                pod.withObject("/metadata/labels").put("controller-revision-hash", revision);
             }
         }
         JsonNode companion = objects.get("statefulsets/nacos-companion");
@@ -91,6 +118,13 @@ final class FakeKubernetes extends ApiClient {
     private ObjectNode start(String key, String name, JsonNode template) {
         ObjectNode pod = (ObjectNode) template.deepCopy();
         requireObjects(pod);
+        admit(pod);
+        boolean isPlaced = pod.path("spec").has("nodeName");
+        if (losesRegistry && objects.containsKey("poddisruptionbudgets/nacos-upgrade")) {
+            assertThat(pod.findValuesAsString("imagePullPolicy"))
+                    .as("%s without a registry", name)
+                    .doesNotContain("Always");
+        }
         pod.withObject("/metadata").put("name", name).put("uid", "uid" + ++created);
         pod.withObject("/spec").put("nodeName", "worker");
         pod.withObject("/status").put("podIP", "127.0.0.1");
@@ -100,6 +134,12 @@ final class FakeKubernetes extends ApiClient {
                     .set("name", container.path("name"))
                     .withObject("/state/running")
                     .put("startedAt", "2020-01-01T00:00:00Z");
+        }
+        if (isPlaced && QuotaRoom.use(pod, "cpu") > freeCpu) {
+            pod.putObject("status")
+                    .put("phase", "Failed")
+                    .put("reason", "OutOfcpu")
+                    .put("message", "the node is full");
         }
         String choice =
                 objects.getOrDefault("configmaps/nacos-upgrade-servers", Json.object())
@@ -111,8 +151,22 @@ final class FakeKubernetes extends ApiClient {
             requireOldServersWouldReturn();
         }
         objects.put("pods/" + name, pod);
-        pods.put(key, new FakePod(pod, template.deepCopy(), dataOf(key, pod), choice, images));
+        pods.put(key, new FakePod(pod, dataOf(key, pod), choice, images));
         return pod;
+    }
+
+    private ObjectNode admit(ObjectNode pod) {
+        for (JsonNode container : pinsImages ? pod.at("/spec/containers") : Json.object()) {
+            ((ObjectNode) container).put("image", FakePod.image(container) + FakePod.DIGEST);
+        }
+        return pod;
+    }
+
+    /** Replaces the first pods by those of the template and the admission as they are now. */
+    void install() {
+        List.copyOf(pods.keySet()).forEach(this::removePod);
+        created = 0;
+        reconcile();
     }
 
     /** Any other pod could be evicted now, and would run what the ConfigMap says. */
@@ -191,6 +245,9 @@ final class FakeKubernetes extends ApiClient {
                         method + " " + key,
                         () -> {
                             probe();
+                            if (key.endsWith("/ephemeralcontainers")) {
+                                return addEphemeralContainer(key, body, path.contains("dryRun"));
+                            }
                             Optional<?> answer =
                                     method.equals("GET")
                                             ? read(key)
@@ -210,18 +267,57 @@ final class FakeKubernetes extends ApiClient {
 
     private void probe() {
         for (String address : addresses) {
-            pods.get(Kubernetes.pod(address))
-                    .json
-                    .withObjectProperty("status")
-                    .putArray("conditions")
+            ObjectNode pod = pods.get(Kubernetes.pod(address)).json;
+            boolean passes = isReady(address);
+            boolean selected =
+                    pod.at("/metadata/labels")
+                            .properties()
+                            .containsAll(
+                                    objects.getOrDefault("services/clients", Json.object())
+                                            .at("/spec/selector")
+                                            .properties());
+            ArrayNode conditions = pod.withObjectProperty("status").putArray("conditions");
+            conditions
+                    .addObject()
+                    .put("type", "ContainersReady")
+                    .put("status", passes ? "True" : "False");
+            conditions
                     .addObject()
                     .put("type", "Ready")
-                    .put("status", isReady(address) ? "True" : "False");
+                    .put("status", passes && (selected || !hasReadinessGate) ? "True" : "False");
         }
+    }
+
+    private void endStoppedContainer(String key) {
+        if (stopping.containsKey(key) && stopping.merge(key, -1, Integer::sum) < 0) {
+            stopping.remove(key);
+            ((ObjectNode) Json.named(objects.get(key).at("/status/containerStatuses"), "server"))
+                    .putObject("state")
+                    .putObject("waiting")
+                    .put("reason", "InvalidImageName");
+        }
+    }
+
+    private Response addEphemeralContainer(String key, String body, boolean dryRun)
+            throws IOException {
+        if (!allowsEphemeralContainers) {
+            return new Response(key, 403, "{\"message\": \"violates PodSecurity\"}");
+        }
+        ObjectNode pod = objects.get(key.replace("/ephemeralcontainers", ""));
+        for (JsonNode container :
+                dryRun ? Json.object() : Json.parse(body).at("/spec/ephemeralContainers")) {
+            pod.withArray("/spec/ephemeralContainers").add(container);
+            pod.withArray("/status/ephemeralContainerStatuses")
+                    .addObject()
+                    .set("name", container.path("name"))
+                    .withObject("/state/running");
+        }
+        return new Response(key, 200, pod.toString());
     }
 
     private Optional<?> read(String key) {
         if (key.contains("/")) {
+            endStoppedContainer(key);
             return key.endsWith("/log") ? Optional.of("") : Optional.ofNullable(objects.get(key));
         }
         ObjectNode list = Json.object();
@@ -239,15 +335,13 @@ final class FakeKubernetes extends ApiClient {
         boolean applies = type.startsWith("apply");
         ObjectNode object = applies ? (ObjectNode) Json.parse(body) : objects.get(key);
         if (object == null || dryRun) {
-            return Optional.ofNullable(object);
+            return Optional.ofNullable(applies && key.startsWith("pods/") ? admit(object) : object);
         }
         if (type.startsWith("json-patch")) {
             Json.parse(body).forEach(operation -> patch(object, operation));
             if (key.startsWith("pods/") && InPlaceStop.hasStopped(new Pod(object), "server")) {
-                ((ObjectNode) Json.named(object.at("/status/containerStatuses"), "server"))
-                        .putObject("state")
-                        .putObject("waiting")
-                        .put("reason", "InvalidImageName");
+                stopping.put(key, preStopLooks);
+                endStoppedContainer(key);
             }
         } else if (applies && key.startsWith("pods/")) {
             start(Json.name(object), Json.name(object), object);
@@ -257,6 +351,9 @@ final class FakeKubernetes extends ApiClient {
             objects.remove(key);
         } else if (Json.text(Json.parse(body), "/preconditions/uid")
                 .equals(new Pod(object).uid())) {
+            assertThat(stopping)
+                    .as("servers that still answer when their pause has ended")
+                    .isEmpty();
             requireNoForwardWouldHang(podKey(Json.name(object)));
             removePod(podKey(Json.name(object)));
         }
@@ -273,6 +370,12 @@ final class FakeKubernetes extends ApiClient {
             assertThat(
                             servers.stream()
                                     .filter(peer -> !peer.equals(deleted))
+                                    .filter(
+                                            peer ->
+                                                    !pods.get(peer)
+                                                            .refuses(
+                                                                    new Pod(pods.get(deleted).json)
+                                                                            .ip()))
                                     .flatMap(peer -> pods.get(peer).server().stream())
                                     .map(Setup.Server::release))
                     .as("the peers of the running server %s", deleted)
@@ -294,7 +397,13 @@ final class FakeKubernetes extends ApiClient {
     }
 
     @Override
-    void exec(String name, String container, String script, Optional<Path> input, OutputStream out)
+    void exec(
+            String name,
+            String container,
+            String script,
+            Optional<Path> input,
+            OutputStream out,
+            Duration limit)
             throws IOException, InterruptedException {
         String given = input.isPresent() ? Files.readString(input.get()) : "";
         out.write(

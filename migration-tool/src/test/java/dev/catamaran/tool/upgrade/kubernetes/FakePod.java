@@ -18,10 +18,11 @@ import tools.jackson.databind.node.ObjectNode;
 /** The containers of one pod of a {@link FakeKubernetes}. */
 final class FakePod {
 
+    static final String DIGEST = "@sha256:0123";
+
     private static final Pattern CHOICE = Pattern.compile("echo (\\w+) \\w+ >next");
 
     final ObjectNode json;
-    final JsonNode template;
     final FakeVolume data;
     boolean peerFinderPaused;
 
@@ -34,10 +35,10 @@ final class FakePod {
     private boolean terminated;
     private boolean backedUp;
     private int starts;
+    private String formerAddresses = "";
 
-    FakePod(ObjectNode json, JsonNode template, FakeVolume data, String choice, FakeImages images) {
+    FakePod(ObjectNode json, FakeVolume data, String choice, FakeImages images) {
         this.json = json;
-        this.template = template;
         this.data = data;
         this.choice = choice;
         this.images = images;
@@ -60,12 +61,16 @@ final class FakePod {
                         one ->
                                 new Setup.Server(
                                         new Pod(json).uid() + "/" + starts,
-                                        FakeImages.release(Json.text(one, "/image")),
+                                        FakeImages.release(image(one)),
                                         data));
     }
 
     byte[] exec(String container, String script, String input) throws IOException {
-        String image = new Pod(json).image(container);
+        if (!Json.named(json.at("/spec/ephemeralContainers"), container).isMissingNode()) {
+            formerAddresses = input.contains("_former") ? input : formerAddresses;
+            return "nftables".getBytes(UTF_8);
+        }
+        String image = image(Json.container(json, container));
         if (image.isEmpty()) {
             throw new IOException("the pod has no container " + container);
         }
@@ -82,6 +87,9 @@ final class FakePod {
             peerFinderPaused = script.contains("'STOP'");
         } else if (script.contains("echo lost")) {
             out = backedUp ? "" : "lost";
+        } else if (script.contains(" 01 ")) {
+            // the connection that PodNetworks looks for
+            out = "established";
         } else if (script.equals("bash -s")) {
             // the answer of timer.sh
             out = "running";
@@ -111,5 +119,15 @@ final class FakePod {
             return images.read(image, data, script);
         }
         return out.getBytes(UTF_8);
+    }
+
+    /** The image of a container, without the digest that admission has added. */
+    static String image(JsonNode container) {
+        return Json.text(container, "/image").replace(DIGEST, "");
+    }
+
+    /** Whether this pod's calls to an address are refused at once. */
+    boolean refuses(String ip) {
+        return formerAddresses.contains("daddr " + ip + " ");
     }
 }

@@ -27,7 +27,9 @@ final class Fixtures {
                     "",
                     "out",
                     "catamaran:1",
-                    "nacos:2.5.1");
+                    "nacos:2.5.1",
+                    Map.of(),
+                    Map.of());
 
     static final List<String> NODES =
             IntStream.range(0, 3).mapToObj(n -> "nacos-" + n + ".peers.prod.svc:8848").toList();

@@ -3,6 +3,7 @@ package dev.catamaran.tool.upgrade.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.catamaran.tool.upgrade.Scenario;
+import dev.catamaran.tool.upgrade.Scenario.Direction;
 import dev.catamaran.tool.upgrade.ScenarioContract;
 import dev.catamaran.tool.upgrade.ScenarioRun;
 import dev.catamaran.tool.upgrade.Setup;
@@ -10,6 +11,10 @@ import dev.catamaran.tool.upgrade.driver.Driver;
 import dev.catamaran.tool.upgrade.file.Way;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import tools.jackson.databind.node.ObjectNode;
 
 class KubernetesScenarioTest extends ScenarioContract {
 
@@ -97,5 +102,84 @@ class KubernetesScenarioTest extends ScenarioContract {
                 Way.ROLLING,
                 Scenario.Direction.ROLLBACK,
                 false);
+    }
+
+    private void passesWith(Consumer<FakeKubernetes> cluster, Way way, Direction direction)
+            throws Exception {
+        change = cluster.andThen(FakeKubernetes::install);
+        switch (way) {
+            case STAGED -> passes(way, direction, "1.4.3", "2.5.2");
+            case ROLLING ->
+                    passes(
+                            way,
+                            direction,
+                            direction == Direction.RESTART ? "3.1.1" : "2.5.2",
+                            "3.1.1");
+            case SINGLE -> passes(way, direction, "2.2.3", "2.5.2");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ROLLING,FORWARD", "ROLLING,RESTART", "SINGLE,ROLLBACK"})
+    void knowsPodsWhoseImagesAPolicyRewrites(Way way, Direction direction) throws Exception {
+        passesWith(api -> api.pinsImages = true, way, direction);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"STAGED,UNDO", "ROLLING,UNDO"})
+    void needsNoRegistryAfterTheFirstStop(Way way, Direction direction) throws Exception {
+        passesWith(
+                api -> {
+                    api.losesRegistry = true;
+                    Workload.containers(api.objects.get("statefulsets/nacos").at("/spec/template"))
+                            .forEach(one -> ((ObjectNode) one).put("imagePullPolicy", "Always"));
+                },
+                way,
+                direction);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"FORWARD", "RESTART"})
+    void aReadinessGateOpensWithoutAPacketFilter(Direction direction) throws Exception {
+        passesWith(
+                api -> {
+                    api.hasReadinessGate = true;
+                    api.allowsEphemeralContainers = false;
+                },
+                Way.ROLLING,
+                direction);
+    }
+
+    @Test
+    void withoutAPacketFilterThePauseBeginsAfterThePreStopHook() throws Exception {
+        passesWith(
+                api -> {
+                    api.preStopLooks = 20;
+                    api.allowsEphemeralContainers = false;
+                },
+                Way.ROLLING,
+                Direction.FORWARD);
+    }
+
+    @Test
+    void aStagedUpgradeNeedsNoPacketFilter() throws Exception {
+        passesWith(api -> api.allowsEphemeralContainers = false, Way.STAGED, Direction.FORWARD);
+    }
+
+    @Test
+    void aNearlyFullNodeIsEnough() throws Exception {
+        passesWith(api -> api.freeCpu = 0.01, Way.STAGED, Direction.FORWARD);
+    }
+
+    @Test
+    void aFullNodeIsNamedInItsOwnWords() throws Exception {
+        change = api -> api.freeCpu = 0;
+
+        Driver.Result result = upgradeSingleServer();
+
+        assertThat(result.outcome()).isEqualTo(Driver.Outcome.REFUSED);
+        assertThat(result.message())
+                .contains("no-room", "OutOfcpu the node is full")
+                .doesNotContain("waited");
     }
 }

@@ -71,7 +71,11 @@ final class KubernetesSetup implements Setup {
     @Override
     public ProgramRunner programs() {
         return new FakePrograms(
-                run.faults(), (command, input) -> images.schema(command).getBytes(UTF_8));
+                run.faults(),
+                (command, input) ->
+                        command.toString().contains("command -v nft")
+                                ? new byte[0]
+                                : images.schema(command).getBytes(UTF_8));
     }
 
     @Override

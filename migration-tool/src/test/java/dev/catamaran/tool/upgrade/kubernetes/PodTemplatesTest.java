@@ -54,7 +54,7 @@ class PodTemplatesTest {
                     .isEqualTo("/home/nacos/data");
         }
         assertThat(container(template, "catamaran").at("/resources/requests/memory").asString())
-                .isEqualTo("2Gi");
+                .isEqualTo("2032Mi");
         assertThat(container(template, "server").at("/resources/requests/memory").asString())
                 .isEqualTo("16Mi");
     }
@@ -174,7 +174,9 @@ class PodTemplatesTest {
     @Test
     void theDriverMayChangeOnlyObjectsThatItsRoleNames() {
         JsonNode role =
-                new DriverJob(templates(plain())).rights(List.of("peers"), Optional.empty()).get(1);
+                new DriverJob(templates(plain()))
+                        .rights(List.of("peers"), Optional.empty(), true)
+                        .get(1);
 
         assertThat(role.path("rules"))
                 .filteredOn(rule -> rule.path("resourceNames").isEmpty())

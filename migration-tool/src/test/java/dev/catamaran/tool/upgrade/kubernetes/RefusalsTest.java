@@ -60,6 +60,21 @@ class RefusalsTest {
     }
 
     @Test
+    void aPolicyOfTheDatabaseIsNamedWithAllThatMustPass() throws Exception {
+        objects.put(
+                Kind.NETWORK_POLICY,
+                yaml(
+                        "spec: {podSelector: {matchLabels: {app: mysql}}, ingress: [{from:"
+                                + " [{podSelector: {matchLabels: {app: nacos}}}]}]}"));
+
+        assertThat(findings())
+                .singleElement()
+                .extracting(Finding::remedy)
+                .asString()
+                .contains("7848", "9848", "9849", "8080", "DNS", "API server", "database");
+    }
+
+    @Test
     void aRolloutHasEndedOnceEveryPodIsOfTheNewRevision() throws Exception {
         set.withObject("/status").put("updateRevision", "b").put("updatedReplicas", 2);
         assertThat(findings()).extracting(Finding::check).containsExactly("rollout");

@@ -117,7 +117,7 @@ class ServiceEndpointsTest {
 
     private boolean restrictInANewRun(Access access) throws Exception {
         return new ServiceEndpoints(() -> api, Fixtures.TARGET, Fixtures.NODES)
-                .restrict(Fixtures.NODES.get(1), access);
+                .setServing(Fixtures.NODES.get(1), access == Access.EVERYONE);
     }
 
     @Test

@@ -1,0 +1,68 @@
+package dev.catamaran.tool.upgrade.settings;
+
+import dev.catamaran.tool.upgrade.platform.Resources;
+import dev.catamaran.tool.upgrade.traffic.Bash;
+import java.io.IOException;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Changes the settings of running servers with {@code change-live.sh}. */
+public abstract class ScriptedSettings implements SettingsControl {
+
+    /** The script's functions. */
+    public static final String SCRIPT = Resources.text("settings/change-live.sh");
+
+    private static final Pattern RESULT = Pattern.compile("(?m)^result=([A-Z_]+)$");
+
+    /** How a platform reaches the container of a server. */
+    public interface Containers {
+        Bash shell(String address) throws IOException, InterruptedException;
+    }
+
+    public static SettingsControl inContainers(Containers containers) {
+        return new ScriptedSettings() {
+            @Override
+            protected String run(String address, List<String> arguments)
+                    throws IOException, InterruptedException {
+                String call = "{ cd /home/nacos && change_in_container %s; } </dev/null\n";
+                return containers
+                        .shell(address)
+                        .run("set -eu\n" + SCRIPT + call.formatted(Bash.line(arguments)));
+            }
+        };
+    }
+
+    /** Runs the script beside a server, with a key, its value, its lease and its default. */
+    protected abstract String run(String address, List<String> arguments)
+            throws IOException, InterruptedException;
+
+    @Override
+    public Result set(String address, TemporarySetting setting, boolean on)
+            throws IOException, InterruptedException {
+        String value = Integer.toString(on ? setting.value : setting.defaultValue);
+        return change(address, setting, value, on ? setting.lease.toSeconds() : 0);
+    }
+
+    @Override
+    public Result probe(String address, TemporarySetting setting)
+            throws IOException, InterruptedException {
+        return change(address, setting, "probe", 0);
+    }
+
+    private Result change(String address, TemporarySetting setting, String value, long leaseSeconds)
+            throws IOException, InterruptedException {
+        List<String> arguments =
+                List.of(
+                        setting.key,
+                        value,
+                        Long.toString(leaseSeconds),
+                        Integer.toString(setting.defaultValue));
+        Matcher result = RESULT.matcher(run(address, arguments));
+        try {
+            return Result.valueOf(result.find() ? result.group(1) : "");
+        } catch (IllegalArgumentException e) {
+            throw new IOException("the script's answer was cut off", e);
+        }
+    }
+}
