@@ -54,12 +54,13 @@ END
 }
 
 publish() {
-    local image moved digest pinned=''
+    local image moved digest pinned='' last=localhost/catamaran:test
     for image in $(images ls -q | grep '^localhost/' | grep -vxF $SIDECAR); do
         moved=$REGISTRY/${image#localhost/}
         images tag --force "$image" "$moved"
         images push --plain-http "$moved" >/dev/null
         images rm "$image"
+        last=$image
     done
     while read -r moved _ digest _; do
         pinned+="\"localhost/${moved#*/}\": \"$moved@$digest\", "
@@ -90,7 +91,7 @@ metadata: {name: hostile}
 spec: {policyName: hostile}
 END
     for _ in {1..60}; do
-        image=$(kubectl run try --image=localhost/catamaran:test --dry-run=server -o 'jsonpath={..image}') &&
+        image=$(kubectl run try --image="$last" --dry-run=server -o 'jsonpath={..image}') &&
             [[ $image = "$SIDECAR $REGISTRY/"* && $pinned = *"${image#* }"* ]] && return
         sleep 1
     done

@@ -230,8 +230,8 @@ final class Workload {
                 row.hasNginx()
                         ? Stream.concat(servers.stream(), endpoints.stream()).toList()
                         : endpoints;
-        // members' lists have stricter rules, and nginx does not tell whose list it returns
-        List<NacosApi> listed = row.hasNginx() && row.isStaged() ? servers : read;
+        // members' lists have stricter rules, and a balancer does not tell whose list it returns
+        List<NacosApi> listed = row.isStaged() ? servers : read;
         listed.forEach(
                 server ->
                         background.repeat(
