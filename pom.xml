@@ -25,6 +25,7 @@
     <module>compat-server</module>
     <module>migration-tool</module>
     <module>release</module>
+    <module>testcontainers-nacos</module>
     <module>testcontainers-it</module>
   </modules>
 
@@ -90,7 +91,7 @@
 
     <!-- Packages below dev.catamaran whose main code NullAway checks, each with its sub-packages.
          Add every new package: separate the names with | and use no spaces or line breaks. -->
-    <nullaway.packages>server.disk|server.settings|server.startup|server.stack.gate|server.auth|server.relay|server.limit|server.web.connector|registry.settings|server.naming|server.client|server.grpc|server.lease|server.web.naming|server.web.cluster|server.web.internal|server.web.admin|tool.companion|tool.schema|tool.derby|tool.config|tool.live.admin|tool.live.nacos|tool.model.config|tool.release|tool.upgrade|tool.bridge|tool.warmup|tool.rehearse.upgrade|tool.explain.logs|tool.rehearse.applications|registry.home|tool.jdbc|registry.json|registry.replay|history.instances</nullaway.packages>
+    <nullaway.packages>server.disk|server.settings|server.startup|server.stack.gate|server.auth|server.relay|server.limit|server.web.connector|registry.settings|server.naming|server.client|server.grpc|server.lease|server.web.naming|server.web.cluster|server.web.internal|server.web.admin|tool.companion|tool.schema|tool.derby|tool.config|tool.live.admin|tool.live.nacos|tool.model.config|tool.release|tool.upgrade|tool.bridge|tool.warmup|tool.rehearse.upgrade|tool.explain.logs|tool.rehearse.applications|registry.home|tool.jdbc|registry.json|registry.replay|history.instances|testcontainers</nullaway.packages>
     <lint.args>-Xlint:all,-processing,-serial,-classfile,-path</lint.args>
     <errorprone.args>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:ArrayRecordComponent:OFF -Xep:FutureReturnValueIgnored:OFF -XepExcludedPaths:.*/target/.*</errorprone.args>
     <!-- NullAway would check every @NullMarked package, so all that are not listed above are
@@ -189,6 +190,11 @@
       <dependency>
         <groupId>dev.catamaran</groupId>
         <artifactId>history-checker</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.catamaran</groupId>
+        <artifactId>testcontainers-nacos</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

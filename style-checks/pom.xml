@@ -29,6 +29,7 @@
               <java>
                 <includes>
                   <include>*/src/*/java/**/*.java</include>
+                  <include>*/example/src/*/java/**/*.java</include>
                 </includes>
               </java>
             </configuration>

@@ -43,8 +43,8 @@
       <artifactId>awaitility</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.testcontainers</groupId>
-      <artifactId>testcontainers</artifactId>
+      <groupId>dev.catamaran</groupId>
+      <artifactId>testcontainers-nacos</artifactId>
     </dependency>
     <!-- a fault that cannot be injected skips the test -->
     <dependency>

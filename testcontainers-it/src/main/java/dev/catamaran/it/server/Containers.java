@@ -206,8 +206,8 @@ final class Containers {
                     "the engine has no %s: build it, or check its name and pull it (-D%s=true)"
                             .formatted(server.title(), Images.PULL));
         }
-        ServerContainer container =
-                new ServerContainer(server.image(), console).withEnv(server.environment(seat));
+        ServerContainer container = new ServerContainer(server.image(), console);
+        container.withEnv(server.environment(seat));
         for (String folder : List.of("data", "logs")) {
             container.mount(seat.home().resolve(folder) + ":" + ImageServer.HOME + "/" + folder);
         }
@@ -225,12 +225,14 @@ final class Containers {
         List<Path> classPath = Images.classPath(command);
         List<Path> jars = classPath.stream().filter(Files::isRegularFile).toList();
         String owner = owner(seat.home());
-        ServerContainer container =
-                new ServerContainer(Images.build(image, kind, jars), console)
-                        .withEnv(environment)
-                        .withCommand(command.toArray(String[]::new))
-                        .withWorkingDirectory(seat.home().toString())
-                        .withCreateContainerCmdModifier(create -> create.withUser(owner));
+        ServerContainer container = new ServerContainer(Images.build(image, kind, jars), console);
+        // the defaults are for the start script of the official images
+        container.getEnvMap().clear();
+        container
+                .withEnv(environment)
+                .withCommand(command.toArray(String[]::new))
+                .withWorkingDirectory(seat.home().toString())
+                .withCreateContainerCmdModifier(create -> create.withUser(owner));
         container.mount(seat.home() + ":" + seat.home());
         Stream<Path> archives =
                 command.stream()

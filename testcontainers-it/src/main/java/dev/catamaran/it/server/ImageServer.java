@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +23,6 @@ public record ImageServer(String image, Map<String, String> database) implements
     public static final String PROPERTY = "server.image";
 
     static final String HOME = "/home/nacos";
-    private static final int TOKEN_BYTES = 32;
 
     public ImageServer {
         requireNonNull(image, "image is null");
@@ -67,7 +65,7 @@ public record ImageServer(String image, Map<String, String> database) implements
         return List.of();
     }
 
-    /** The names are those of the official image; others mean nothing to it. */
+    /** The variables of the official image that differ from those of {@code NacosContainer}. */
     Map<String, String> environment(Seat seat) {
         Map<String, String> all = new LinkedHashMap<>();
         all.put("MODE", seat.isStandalone() ? "standalone" : "cluster");
@@ -78,9 +76,7 @@ public record ImageServer(String image, Map<String, String> database) implements
         if (database.isEmpty()) {
             all.put("EMBEDDED_STORAGE", "embedded");
         }
-        all.put("JVM_XMS", "256m");
-        all.put("JVM_XMX", "512m");
-        all.put("JVM_XMN", "128m");
+
         // as in application.properties: a service without instances outlives any test
         all.put(
                 "JAVA_OPT",
@@ -88,11 +84,7 @@ public record ImageServer(String image, Map<String, String> database) implements
                         + " -Dnacos.naming.clean.empty-service.expired-time=3600000");
         database.forEach(
                 (key, value) -> all.merge("JAVA_OPT", " -D" + key + "=" + value, String::concat));
-        // wanted even where nobody logs in; any key will do
-        all.put("NACOS_AUTH_ENABLE", "false");
-        all.put("NACOS_AUTH_TOKEN", Base64.getEncoder().encodeToString(new byte[TOKEN_BYTES]));
-        all.put("NACOS_AUTH_IDENTITY_KEY", "serverIdentity");
-        all.put("NACOS_AUTH_IDENTITY_VALUE", "security");
+
         return all;
     }
 

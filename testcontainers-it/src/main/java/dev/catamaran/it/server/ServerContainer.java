@@ -4,6 +4,7 @@ import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.async.ResultCallback;
 import com.github.dockerjava.api.model.Bind;
 import com.github.dockerjava.api.model.Frame;
+import dev.catamaran.testcontainers.NacosContainer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -14,20 +15,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.containers.startupcheck.StartupCheckStrategy;
 import org.testcontainers.containers.wait.strategy.AbstractWaitStrategy;
 import org.testcontainers.utility.DockerImageName;
 
 /** One run of a server under Testcontainers. It never pulls, and does not wait for the server. */
-final class ServerContainer extends GenericContainer<ServerContainer> {
+final class ServerContainer extends NacosContainer {
 
     private final Path console;
     private final List<Bind> mounts = new ArrayList<>();
     private final CountDownLatch ended = new CountDownLatch(1);
 
     ServerContainer(String image, Path console) {
-        super(DockerImageName.parse(image));
+        super(DockerImageName.parse(image).asCompatibleSubstituteFor("nacos/nacos-server"));
         this.console = console;
         withImagePullPolicy(name -> false);
         // told of mounts, Testcontainers would pull an image to check that they work
@@ -48,6 +48,10 @@ final class ServerContainer extends GenericContainer<ServerContainer> {
                     protected void waitUntilReady() {}
                 });
     }
+
+    /** The harness reaches servers on their bridge network, so no port is mapped. */
+    @Override
+    protected void configure() {}
 
     /** Mounts {@code here:there}, or {@code here:there:ro}. */
     void mount(String volume) {

@@ -1,0 +1,2 @@
+/** Nacos servers and clusters for an application's tests. */
+package dev.catamaran.testcontainers;
