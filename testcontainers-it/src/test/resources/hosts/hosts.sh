@@ -9,6 +9,8 @@
 #       start=unit|script       the Type=forking unit "nacos" (default), or bare startup.sh
 #       mode=cluster|standalone a standalone server has only host 1
 #       storage=mysql|derby     beside a cluster on Derby, MySQL runs with an empty database
+#       storage=postgresql      Debian's PostgreSQL, with the schema in a plugin's jar
+#       plugin=JAR              a jar for the folder plugins; repeatable
 #       earlier=ARCHIVE         a Nacos 1.4 that runs in the home first, and gets some records
 #       aged=no|yes             yes truncates and reopens the raft logs of a 2.x cluster with a unit
 #       hardened=no|yes         yes: Java 8 only, umask 077, a banner, /tmp as noexec, data on a mount,
@@ -76,6 +78,8 @@ on() {
 
 sql() { "$dir/mysql/home/bin/mysql" --no-defaults -uroot -S "/run/$name.sock" "$@"; }
 
+postgres_sql() { PGPASSWORD=$(<"$dir/db-password") run psql -qX -v ON_ERROR_STOP=1 -h $NET.1 -U nacos "$@" postgres; }
+
 # The hierarchies in which systemd tracks its units, under cgroup v1 or v2.
 hierarchies() {
     if [ -d /sys/fs/cgroup/systemd ]; then
@@ -134,12 +138,34 @@ GRANT ALL ON nacos.* TO nacos;
 SQL
     [ "$storage" = derby ] || sql nacos <<SQL
 $(tar -xzOf "$nacos" --wildcards 'nacos/conf/*mysql*.sql')
-REPLACE INTO users VALUES ('nacos', '$PASSWORD_HASH', TRUE);
-REPLACE INTO roles VALUES ('nacos', 'ROLE_ADMIN');
-INSERT INTO users VALUES ('application', '$PASSWORD_HASH', TRUE);
-INSERT INTO roles VALUES ('application', 'writers');
+$(accounts)
+SQL
+}
+
+accounts() {
+    cat <<SQL
+DELETE FROM users;
+DELETE FROM roles;
+INSERT INTO users VALUES ('nacos', '$PASSWORD_HASH', TRUE), ('application', '$PASSWORD_HASH', TRUE);
+INSERT INTO roles VALUES ('nacos', 'ROLE_ADMIN'), ('application', 'writers');
 INSERT INTO permissions VALUES ('writers', ':*:*', 'rw'), ('writers', 'public:*:*', 'rw');
 SQL
+}
+
+# PostgreSQL refuses to run as root, so its user must be able to reach DIR.
+start_postgresql() {
+    local jar programs=(/usr/lib/postgresql/*/bin) home=$dir/postgresql
+    install -d -o postgres "$home"
+    install -o postgres -m 600 "$dir/db-password" "$home/password"
+    runuser -u postgres -- "${programs[0]}/initdb" -N -D "$home/data" -U nacos -E UTF8 -A md5 --pwfile "$home/password"
+    echo "host all all $NET.0/24 md5" >>"$home/data/pg_hba.conf"
+    run setsid -f runuser -u postgres -- "${programs[0]}/postgres" -D "$home/data" -h $NET.1 -k "$home" -N 200 \
+        -c "external_pid_file=$home/pid" </dev/null >"$dir/logs/postgresql.log" 2>&1
+    wait_for 120 PostgreSQL postgres_sql -c 'SELECT 1'
+    {
+        for jar in "${plugins[@]}"; do unzip -p "$jar" schema/nacos-pg.sql 2>/dev/null || true; done
+        accounts
+    } | postgres_sql
 }
 
 make_ssh_config() {
@@ -195,6 +221,10 @@ db.url.0=jdbc:mysql://$NET.1:3306/nacos?characterEncoding=utf8&connectTimeout=10
 db.user$index=nacos
 db.password$index=$(cat "$dir/db-password")
 PROPERTIES
+    [ "$storage" != postgresql ] || sed -i "s/^\(spring.datasource.platform\)=mysql/\1=postgresql/
+        s|^db.url.0=.*|db.url.0=jdbc:postgresql://$NET.1/postgres\ndb.pool.config.driverClassName=org.postgresql.Driver|" \
+        "$conf/application.properties"
+    ((${#plugins[@]} == 0)) || install -D -m 644 -t "$root/opt/nacos/plugins" "${plugins[@]}"
     printf '%s\n' "${settings[@]}" >>"$conf/application.properties"
     if [ "$logins" = file ]; then
         sed -i 's/^\(nacos.core.auth.enabled\)=false/\1=true/' "$conf/application.properties"
@@ -443,7 +473,7 @@ knows_peers() {
 }
 
 up() {
-    nacos='' java8='' java17='' mysql='' logins=off start=unit timezone=UTC java_opt='' settings=()
+    nacos='' java8='' java17='' mysql='' logins=off start=unit timezone=UTC java_opt='' settings=() plugins=()
     mode=cluster storage=mysql earlier='' aged=no hardened=no bash='' filter=both nginx=no
     for option in "$@"; do
         case $option in
@@ -455,6 +485,8 @@ up() {
             mode=cluster | mode=standalone | storage=mysql | storage=derby | aged=no | aged=yes | hardened=no | hardened=yes)
             printf -v "${option%%=*}" %s "${option#*=}"
             ;;
+        storage=postgresql) storage=postgresql ;;
+        plugin=?*) plugins+=("${option#*=}") ;;
         filter=both | filter=iptables) filter=${option#*=} ;;
         nginx=no | nginx=apart | nginx=host) nginx=${option#*=} ;;
         setting=?*=*) settings+=("${option#*=}") ;;
@@ -492,14 +524,14 @@ up() {
         boot "$n"
     done
     declare -p java8 java17 hardened HOSTS >"$dir/boot-options"
-    [ "$mode/$storage" = standalone/derby ] || start_mysql
+    [ "$mode/$storage" = standalone/derby ] || "start_${storage/derby/mysql}"
     [ "$nginx" = no ] || start_nginx
     start_servers "${earlier:-$nacos}"
     [ -z "$earlier" ] || grow
     [ "$aged" = no ] || age
     [ "$hardened/$start" != yes/unit ] || for n in $HOSTS; do on "$n" systemctl enable --quiet --now gateway; done
     [ "$hardened/$start" != yes/script ] || for n in $HOSTS; do add_watchdog "$n"; done
-    [ "$storage" = mysql ] || run "$(dirname "$0")/../node/nacos-users.sh" "$NET.11:8848"
+    [ "$storage" != derby ] || run "$(dirname "$0")/../node/nacos-users.sh" "$NET.11:8848"
     echo "Nacos is up at port 8848 of the hosts $HOSTS; ssh -F $dir/ssh_config"
 }
 
@@ -512,6 +544,7 @@ down() {
             kill -KILL "$pid"
         fi
     done
+    if pid=$(own_pid "$dir/postgresql/pid"); then kill -QUIT "$pid"; fi
     if pid=$(own_pid "$dir/mysql/pid"); then kill -KILL "$pid"; fi
     for n in $HOSTS; do
         wait_for 60 "host $n to end" eval "! own_pid \"\$dir/host$n/pid\""
@@ -529,7 +562,7 @@ down() {
     [ ! -e "/run/netns/$name-lb" ] || ip netns delete "$name-lb"
     [ ! -e "/run/netns/$name-app" ] || ip netns delete "$name-app"
     [ ! -e "/run/netns/$name" ] || ip netns delete "$name"
-    rm -rf "$dir/mysql" "/run/$name.sock" "/run/$name.sock.lock"
+    rm -rf "$dir/mysql" "$dir/postgresql" "/run/$name.sock" "/run/$name.sock.lock"
 }
 
 (($# >= 2)) || usage
@@ -544,7 +577,7 @@ run) exec nsenter --net="/run/netns/$name" "$@" ;;
 app) exec nsenter --net="/run/netns/$name-app" "$@" ;;
 on) on "$@" ;;
 net) exec nsenter --net="/run/netns/$name-$1" "${@:2}" ;;
-sql) sql "$@" nacos ;;
+sql) if [ -d "$dir/postgresql" ]; then postgres_sql "${@/#-e/-c}"; else sql "$@" nacos; fi ;;
 reboot) reboot_hosts "$@" ;;
 down) down ;;
 *) usage ;;

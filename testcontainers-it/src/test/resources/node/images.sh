@@ -78,7 +78,7 @@ make_java() {
 make_nacos() {
     local distribution=$1 build=$2/build variables home from to
     [ -f "$build/Dockerfile" ] || fail "$2 is no copy of nacos-docker: it lacks build/Dockerfile"
-    variables=$(sed -n '/^ENV /,/[^\\]$/p' "$build/Dockerfile" | grep -oE '[A-Z_]+="[^"]*"' | sed 's/"//g; s/\$CLASSPATH//')
+    variables=$(sed -n '/^ENV /,/[^\\]$/p' "$build/Dockerfile" | grep -oE '[A-Z_]+="[^"]*"' | sed 's/"//g; s/\${\?CLASSPATH}\?//; /^PATH=/d')
     variable() { sed -n "s/^$1=//p" <<<"$variables"; }
     home=$root$(variable BASE_DIR)
     add_system

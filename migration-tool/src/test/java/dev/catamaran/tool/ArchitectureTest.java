@@ -16,6 +16,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import dev.catamaran.tool.config.ConfigBackup;
 import dev.catamaran.tool.explain.logs.TarReader;
 import dev.catamaran.tool.live.HttpClientFactory;
 import dev.catamaran.tool.live.nacos.ServerApi;
@@ -83,7 +84,11 @@ class ArchitectureTest {
                     // all that the driver borrows from the other verbs
                     .ignoreDependency(
                             resideInAPackage("..tool.upgrade.."),
-                            belongToAnyOf(TarReader.class, Holdable.class, ParameterCheck.class));
+                            belongToAnyOf(
+                                    TarReader.class,
+                                    Holdable.class,
+                                    ParameterCheck.class,
+                                    ConfigBackup.class));
 
     /**
      * Steps, restarts and gates are the same on every platform, and reach servers through ports.

@@ -43,6 +43,14 @@ final class CompanionSettings {
     static final String TRUST_AGENT = AUTH + "enable.userAgentAuthWhite";
     private static final int MIN_KEY_BYTES = 32;
 
+    /**
+     * The names that Nacos 3.3 gives the authentication and database settings. They win even if
+     * empty.
+     */
+    static final Pattern NAMES_OF_3_3 =
+            Pattern.compile(
+                    "nacos\\.plugin\\.(auth\\.|datasource\\.db\\.|datasource-dialect\\.).*");
+
     private static final Pattern ESSENTIAL =
             Pattern.compile("(db\\.pool|nacos\\.config|nacos\\.core\\.auth\\.(ldap|caching))\\..*");
 
@@ -138,6 +146,7 @@ final class CompanionSettings {
         }
         SortedMap<String, String> all = new TreeMap<>(base);
         all.keySet().removeIf(key -> DROPPED.stream().anyMatch(key::startsWith));
+        all.keySet().removeIf(NAMES_OF_3_3.asMatchPredicate());
         // the distribution's access log records tokens and is never pruned
         all.put("server.tomcat.accesslog.enabled", "false");
         // from 2.3 on, Nacos would refuse long metadata and data ids beyond ASCII, which 1.x takes
@@ -184,7 +193,7 @@ final class CompanionSettings {
 
     private void copyDatabase() {
         String platform = database.platform();
-        if (!platform.equals("mysql") && !platform.equals("derby")) {
+        if (!platform.equals("mysql") && !platform.equals("derby") && !database.direct()) {
             found(
                     "database-platform",
                     "the database platform of %s is %s, and only the schema of mysql can be checked"
@@ -206,14 +215,19 @@ final class CompanionSettings {
                     "Set it to the number of db.url entries.");
             return;
         }
-        settings.put("spring.sql.init.platform", "mysql");
-        settings.put("spring.datasource.platform", "mysql");
+        settings.put("spring.sql.init.platform", platform);
+        settings.put("spring.datasource.platform", platform);
         settings.put("db.num", count);
         Optional<ZoneId> javaZone = JavaTimeZone.ofConfigStamps(database);
         for (int i = 0; i < Integer.parseInt(count); i++) {
             require(
                     "db.url." + i,
-                    database.url(i).map(url -> SessionTimeZone.aligned(url, javaZone)));
+                    database.url(i)
+                            .map(
+                                    url ->
+                                            platform.equals("mysql")
+                                                    ? SessionTimeZone.aligned(url, javaZone)
+                                                    : url));
             require("db.user." + i, database.user(i));
             settings.put("db.password." + i, database.password(i));
         }

@@ -15,7 +15,7 @@ import java.util.Set;
 /** The log configuration of a 1.x home, which the next servers do not get. */
 final class HomeExtras {
 
-    /** The start of the SHA-256, without white space, of each file that 1.3.0 to 3.0.3 shipped. */
+    /** The start of the SHA-256, without white space, of each file that 1.3.0 to 3.2.2 shipped. */
     private static final Set<String> STOCK_LOG_CONFIGURATIONS =
             Set.of(
                     "1878b57a443545a1",
@@ -26,7 +26,8 @@ final class HomeExtras {
                     "4169c5d82081fa6d",
                     "55e767c1fe40e16c",
                     "b4d324d3f5f69cab",
-                    "1d9c12bc84b767e8");
+                    "1d9c12bc84b767e8",
+                    "e10c35ca90389c3c");
 
     private HomeExtras() {}
 

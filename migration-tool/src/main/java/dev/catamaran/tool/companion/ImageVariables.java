@@ -173,9 +173,7 @@ public final class ImageVariables {
         SortedMap<String, String> settings = derived.forSuccessor(Map.of());
         // with a warm-up it would wait for ever for a peer to load instances from
         settings.put("nacos.naming.data.warmup", "false");
-        if (nacos3) {
-            settings.putAll(Nacos3Settings.forTrial(DatabaseSettings.of(process).embedded()));
-        }
+        settings.putAll(Nacos3Settings.forTrial(nacos3, DatabaseSettings.of(process).embedded()));
         // on the host's network, the running server holds these ports
         Nacos3Settings.extraPorts(key -> settings.get(key)).forEach(key -> settings.put(key, "0"));
         if (DatabaseSettings.of(process).embedded()) {

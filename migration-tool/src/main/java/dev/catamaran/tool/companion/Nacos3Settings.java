@@ -140,17 +140,27 @@ public final class Nacos3Settings {
     }
 
     /**
-     * What keeps a trial from taking the console's port, and from copying the default namespace in
-     * a shared database.
+     * What keeps a trial from taking the console's port, and from migrating anything in a shared
+     * database.
      */
-    public static Map<String, String> forTrial(boolean ownStore) {
-        return ownStore
-                ? Map.of("nacos.console.port", "0")
-                : Map.of(
-                        "nacos.console.port",
-                        "0",
-                        "nacos.config.namespace.compatible.mode",
-                        "false");
+    public static Map<String, String> forTrial(boolean isNacos3, boolean ownStore) {
+        Map<String, String> settings = new TreeMap<>();
+        if (!ownStore) {
+            // from 2.5 on, a start copies the betas and tags to another table
+            settings.put("nacos.config.gray.compatible.model", "false");
+        }
+        if (isNacos3) {
+            settings.put("nacos.console.port", "0");
+        }
+        if (isNacos3 && !ownStore) {
+            settings.put("nacos.config.namespace.compatible.mode", "false");
+            // The AI registry migrates prompts and MCP servers at its start. It also imports the
+            // skills of the official image, and that has no switch of its own.
+            settings.put("nacos.extension.ai.enabled", "false");
+            settings.put("nacos.ai.prompt.migration.enabled", "false");
+            settings.put("nacos.ai.mcp.resource.reconciliation.enabled", "false");
+        }
+        return settings;
     }
 
     /** The keys of the optional ports that a server of 2.x or 3.x opens with these settings. */

@@ -4,6 +4,7 @@ import dev.catamaran.registry.settings.JavaCommand;
 import dev.catamaran.registry.settings.ProcessSettings;
 import dev.catamaran.registry.settings.SavedText;
 import dev.catamaran.tool.home.ServerJar;
+import dev.catamaran.tool.release.NacosReleases;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.FileVisitOption;
@@ -17,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
@@ -24,11 +26,17 @@ import java.util.zip.ZipFile;
 
 /**
  * Finds the code that was added to a Nacos server, beside its jar or inside it. Two jars count as
- * builds of one plugin if their names differ only in the version.
+ * builds of one plugin if their names differ only in the version or the order of their words.
  */
 public final class Plugins {
     /** The source of a plugin's entry among the settings. */
-    static final String SOURCE = "plugin";
+    public static final String SOURCE = "plugin";
+
+    /** Serves the HTTP API of 1.x and 2.x on Nacos 3.2. */
+    public static final String LEGACY_ADAPTER = "nacos-api-legacy-adapter";
+
+    /** The words in which a plugin's name differs between its builds, as in mysql-connector-j. */
+    private static final Set<String> FILLERS = Set.of("ext", "j", "java");
 
     /** The jars below a home that the start script of every target loads. */
     private static final Pattern LOADED =
@@ -45,7 +53,10 @@ public final class Plugins {
             Pattern.compile(
                     "com/alibaba/nacos/.*\\.class|META-INF/spring(\\.factories|/.*\\.imports)");
 
-    /** Database dialects are left out, since only servers on MySQL or Derby are upgraded. */
+    /**
+     * Database dialects are left out, since forks bundle unused ones. The trial proves the one in
+     * use.
+     */
     private static final Pattern SERVICE_FILE =
             Pattern.compile(
                     "(BOOT-INF/classes/)?META-INF/services/com\\.alibaba\\.nacos\\.(?!plugin\\.datasource\\.).*");
@@ -212,26 +223,50 @@ public final class Plugins {
         if (name.contains("mysql-connector")) {
             return Setting.unnecessary(plugin, SOURCE, "Nacos 2.x has its own MySQL driver");
         }
-        if (later.isEmpty()
-                || !later.stream()
-                        .allMatch(
-                                own ->
-                                        own.stream()
-                                                .map(Plugins::artifact)
-                                                .anyMatch(name::equals))) {
+        if (later.isEmpty() || !later.stream().allMatch(own -> contains(own, plugin))) {
             boolean isSeparate = plugin.endsWith(".jar");
             return Setting.lost(
                     plugin,
                     SOURCE,
                     "the server loads this code, and a later release lacks it. "
                             + (isSeparate
-                                    ? "Put its build for that release, named %s.jar or %<s-VERSION.jar, into the folder plugins of each archive or image of the upgrade"
+                                    ? "Add its build for that release, named %s.jar or %<s-VERSION.jar, to plugins in the upgrade file, or to the folder plugins of each archive or image of the upgrade"
                                             .formatted(name)
                                     : "Build each archive or image of the upgrade with it"));
         }
         return direct
                 ? Setting.carried(plugin, SOURCE, "the target loads it too")
                 : Setting.lost(plugin, SOURCE, "the target loads it, but members do not");
+    }
+
+    /** Whether one of these jars is a build of the same plugin. */
+    public static boolean contains(Collection<String> jars, String plugin) {
+        return jars.stream().map(Plugins::words).anyMatch(words(plugin)::equals);
+    }
+
+    /**
+     * The jars of a home that must go when a distribution is installed there: its own release's,
+     * and those of which the distribution has a build.
+     */
+    public static List<String> replacedIn(Path home, Path distribution) throws IOException {
+        List<String> later = inFolders(distribution);
+        Optional<String> stockEnding =
+                ServerJar.read(home.resolve(ServerJar.PATH))
+                        .map(ServerJar::version)
+                        .filter(NacosReleases::shipsPlugins)
+                        .map(release -> "-" + release + ".jar");
+        return inFolders(home).stream()
+                .filter(
+                        jar ->
+                                contains(later, jar)
+                                        || stockEnding.filter(jar::endsWith).isPresent())
+                .toList();
+    }
+
+    private static Set<String> words(String path) {
+        return Stream.of(artifact(path).split("-", -1))
+                .filter(word -> !FILLERS.contains(word))
+                .collect(Collectors.toSet());
     }
 
     private static String artifact(String path) {

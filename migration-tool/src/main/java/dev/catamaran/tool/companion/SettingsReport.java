@@ -28,6 +28,8 @@ import org.jspecify.annotations.Nullable;
  * @param digests keyed hashes of what must be equal on all nodes; none without a salt
  * @param heapMb the process's {@code -Xmx}; 0 if it is unknown
  * @param derby whether it is a single server on Derby; absent from what earlier versions saved
+ * @param database the platform, such as {@code mysql}; also absent there
+ * @param authentication the type, such as {@code ldap}; also absent there
  */
 public record SettingsReport(
         boolean logins,
@@ -36,7 +38,9 @@ public record SettingsReport(
         Map<String, String> digests,
         int heapMb,
         List<String> notes,
-        @Nullable Boolean derby) {
+        @Nullable Boolean derby,
+        @Nullable String database,
+        @Nullable String authentication) {
     public SettingsReport(
             boolean logins,
             List<Setting> settings,
@@ -44,7 +48,7 @@ public record SettingsReport(
             Map<String, String> digests,
             int heapMb,
             List<String> notes) {
-        this(logins, settings, findings, digests, heapMb, notes, false);
+        this(logins, settings, findings, digests, heapMb, notes, false, null, null);
     }
 
     /**
@@ -71,7 +75,11 @@ public record SettingsReport(
         List<String> plugins = Plugins.ofServer(home, read.process());
         List<List<String>> later = new ArrayList<>();
         if (!plugins.isEmpty() && nacos.isPresent()) {
-            List<String> staying = inPlace.isPresent() ? Plugins.inFolders(home) : List.of();
+            List<String> staying = new ArrayList<>();
+            if (inPlace.isPresent()) {
+                staying.addAll(Plugins.inFolders(home));
+                staying.removeAll(Plugins.replacedIn(home, nacos.get()));
+            }
             for (Path folder : distributions(nacos.get(), environment)) {
                 later.add(
                         Stream.concat(staying.stream(), Plugins.ofDistribution(folder).stream())
@@ -131,7 +139,9 @@ public record SettingsReport(
                 salt.isEmpty() ? Map.of() : digests(derived, logins, salt.getBytes(UTF_8)),
                 read.process().map(process -> process.command().heapMb()).orElse(0),
                 notes,
-                findings.isEmpty() && read.standalone() && read.embedded());
+                findings.isEmpty() && read.standalone() && read.embedded(),
+                derived.value("spring.sql.init.platform"),
+                derived.value("nacos.core.auth.system.type"));
     }
 
     /**
@@ -167,7 +177,9 @@ public record SettingsReport(
                 digests,
                 heapMb,
                 notes,
-                derby);
+                derby,
+                database,
+                authentication);
     }
 
     private static Map<String, String> digests(

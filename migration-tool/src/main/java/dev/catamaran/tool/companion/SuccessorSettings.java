@@ -145,6 +145,11 @@ public final class SuccessorSettings {
                         ? edited(inHome.get(), member.database().properties(), derived, settings)
                         : text.toByteArray());
 
+        if (inHome.isPresent()) {
+            // release-files.sh moves these out of the home
+            Files.write(
+                    folder.resolve("replaced-plugins"), Plugins.replacedIn(inHome.get(), folder));
+        }
         Path script = folder.resolve("bin/startup.sh");
         boolean takesMemory =
                 Files.isRegularFile(script)

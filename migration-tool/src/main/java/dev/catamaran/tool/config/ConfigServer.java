@@ -23,7 +23,7 @@ public final class ConfigServer implements ConfigSource {
     private final Optional<ConfigDatabase> database;
     private final int parallel;
 
-    private ConfigServer(ConfigClient client, Optional<ConfigDatabase> database, int parallel) {
+    ConfigServer(ConfigClient client, Optional<ConfigDatabase> database, int parallel) {
         this.client = client;
         this.database = database;
         this.parallel = parallel;

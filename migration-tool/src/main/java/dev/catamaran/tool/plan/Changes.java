@@ -130,7 +130,11 @@ final class Changes {
                             false,
                             "the database has what conf/mysql-schema.sql of that release adds:"
                                     + " catamaran schema knows releases up to 3.0"),
-                    change("3.2.0", true, "clients below 2.0 are not served any more"));
+                    change(
+                            "3.2.0",
+                            true,
+                            "clients below 2.0 are served only with the plugin"
+                                    + " nacos-api-legacy-adapter"));
 
     private Changes() {}
 

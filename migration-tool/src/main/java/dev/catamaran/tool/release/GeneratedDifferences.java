@@ -19,8 +19,21 @@ import java.util.stream.Stream;
  *
  * <p>A release counts as the measured one of its minor version. If that is not measured, it may
  * behave like either neighbour.
+ *
+ * @param hasAdapter whether the target gets the plugin that serves the v1 and v2 routes on 3.2
  */
-public record GeneratedDifferences(String from, String to) {
+public record GeneratedDifferences(String from, String to, boolean hasAdapter) {
+
+    public GeneratedDifferences(String from, String to) {
+        this(from, to, false);
+    }
+
+    /** The cell of a route that only the legacy adapter serves. */
+    public static final String ADAPTER = "adapter";
+
+    /** The cell of a route that both the server and the adapter map, so that it fails with both. */
+    public static final String WITHOUT_ADAPTER = "no-adapter";
+
     private static final String YES = "yes";
 
     /** Whether the target serves a route. */
@@ -31,7 +44,12 @@ public record GeneratedDifferences(String from, String to) {
     }
 
     /** One cell for each measured release, oldest first. */
-    private record Row(String kind, String name, List<String> cells) {}
+    private record Row(String kind, String name, List<String> cells) {
+        boolean isServed(int release, boolean hasAdapter) {
+            return cells.get(release).equals(YES)
+                    || cells.get(release).equals(hasAdapter ? ADAPTER : WITHOUT_ADAPTER);
+        }
+    }
 
     private static final List<Row> ROWS = load();
     private static final List<MemberVersion> MEASURED =
@@ -48,8 +66,20 @@ public record GeneratedDifferences(String from, String to) {
 
     /** Whether the route can be the cause of the finding {@code route-removed}. */
     public static boolean isEverRemoved(String route) {
-        return handler(route, MEASURED.size() - 1).isEmpty()
+        List<Boolean> served =
+                IntStream.range(0, MEASURED.size())
+                        .mapToObj(release -> handler(route, release, true).isPresent())
+                        .toList();
+        return served.lastIndexOf(false) > served.indexOf(true)
                 || ReleaseDifferences.probes().contains(ReleaseDifferences.ROUTE + route);
+    }
+
+    /** Whether the adapter brings back a route that the release before the target had dropped. */
+    public boolean isRestored(String route) {
+        return hasAdapter
+                && handler(route, floor(to), true).isPresent()
+                && handler(route, floor(to), false).isEmpty()
+                && handler(route, floor(to) - 1, false).isEmpty();
     }
 
     /** Whether some measured release lacks this field of a route's answer, or changes its type. */
@@ -64,10 +94,10 @@ public record GeneratedDifferences(String from, String to) {
             return Route.UNKNOWN;
         }
         boolean needsSelector =
-                handler(route, floor(from)).filter(h -> h.contains("?")).isPresent();
+                handler(route, floor(from), true).filter(h -> h.contains("?")).isPresent();
         List<Boolean> served =
                 targets()
-                        .mapToObj(release -> handler(route, release))
+                        .mapToObj(release -> handler(route, release, hasAdapter))
                         .map(one -> one.filter(h -> h.contains("?") || !needsSelector).isPresent())
                         .toList();
         if (!served.contains(true)) {
@@ -117,13 +147,13 @@ public record GeneratedDifferences(String from, String to) {
     }
 
     /** The mapping that takes the call at a measured release, preferring one with a selector. */
-    private static Optional<String> handler(String route, int release) {
+    private static Optional<String> handler(String route, int release, boolean hasAdapter) {
         String plain = route.replaceFirst("\\?.*", "");
         return Stream.of(route, route.replaceFirst("=.*", "="), plain)
                 .flatMap(
                         wanted ->
                                 rows("route")
-                                        .filter(row -> row.cells.get(release).equals(YES))
+                                        .filter(row -> row.isServed(release, hasAdapter))
                                         .map(Row::name)
                                         .filter(mapping -> matches(mapping, wanted)))
                 .findFirst();

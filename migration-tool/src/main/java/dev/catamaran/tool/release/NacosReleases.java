@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 
 /**
  * The table of Nacos releases. Callers ask it a named question instead of comparing versions. The
- * facts come from the source of each tag up to 3.0, and from upgrade notes after that.
+ * facts come from the source of each tag up to 3.2.2, and from upgrade notes after that.
  */
 public final class NacosReleases {
 
@@ -20,7 +20,7 @@ public final class NacosReleases {
                             1.4.0 1.4.1 1.4.2 1.4.3 1.4.4 1.4.5 1.4.6 1.4.7 1.4.8
                             2.0.0 2.0.1 2.0.2 2.0.3 2.0.4 2.1.0 2.1.1 2.1.2 2.2.0 2.2.1 2.2.2 2.2.3
                             2.3.0 2.3.1 2.3.2 2.4.0 2.4.1 2.4.2 2.4.3 2.5.0 2.5.1 2.5.2
-                            3.0.0 3.0.1 3.0.2 3.0.3 3.1.0 3.1.1 3.2.0 3.3.0
+                            3.0.0 3.0.1 3.0.2 3.0.3 3.1.0 3.1.1 3.2.0 3.2.1 3.2.2 3.3.0
                             """
                                     .split("\\s+"))
                     .map(NacosReleases::version)
@@ -232,9 +232,34 @@ public final class NacosReleases {
         return renamesDefaultNamespace(from, to) || (!since(from, "3.2.4") && since(to, "3.2.4"));
     }
 
-    /** Whether it skips stored HTTP health checks whose target it does not allow. */
-    public static boolean validatesHealthChecks(MemberVersion release) {
-        return between(release, "2.5.4", "3.0.0");
+    /** Whether it skips stored HTTP health checks whose path or headers it does not allow. */
+    public static boolean skipsUnsafeHttpChecks(MemberVersion release) {
+        return between(release, "2.5.5", "3.0.0") || since(release, "3.3.0");
+    }
+
+    /** Whether a health check fails for an instance whose address is more than a plain host. */
+    public static boolean checksOnlyPlainHosts(MemberVersion release) {
+        return between(release, "2.5.4", "3.0.0") || since(release, "3.2.4");
+    }
+
+    /** Whether its authentication and database support are jars in the folder {@code plugins}. */
+    public static boolean shipsPlugins(MemberVersion release) {
+        return since(release, "3.2.0");
+    }
+
+    /** Whether LDAP works only if the operator adds {@code spring-ldap-core}. */
+    public static boolean lacksLdapLibrary(MemberVersion release) {
+        return since(release, "3.2.2");
+    }
+
+    /** Whether it hides the A2A agents of earlier releases, unless a setting says otherwise. */
+    public static boolean hidesEarlierAgents(MemberVersion release) {
+        return since(release, "3.3.0");
+    }
+
+    /** Whether it prefers the new names of the authentication and database settings. */
+    public static boolean renamesPluginSettings(MemberVersion release) {
+        return since(release, "3.3.0");
     }
 
     /** Whether it may need tables or columns that only its own schema file tells. */

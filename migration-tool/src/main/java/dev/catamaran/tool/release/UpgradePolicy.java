@@ -8,6 +8,7 @@ import static dev.catamaran.tool.release.NacosReleases.version;
 import dev.catamaran.judgement.MemberVersion;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Which upgrades the driver performs. The driver, {@code plan} and {@code doctor} all ask here. */
@@ -23,6 +24,14 @@ public final class UpgradePolicy {
 
     /** The first release of 3.x that the driver has run to; see docs/compatibility.md. */
     public static final MemberVersion TESTED_3X = version("3.0.3");
+
+    /** For each maintained minor release, the patch that has run. */
+    private static final List<MemberVersion> TESTED_PATCHES =
+            List.of(PREFERRED_2X, version("3.2.2"));
+
+    /** The newest known patches, which have security fixes. */
+    private static final List<MemberVersion> NEWEST_PATCHES =
+            List.of(version("2.5.5"), version("3.2.4"));
 
     /** Refuses every cluster on Derby. */
     public static final Obstacle EMBEDDED_STORAGE =
@@ -70,7 +79,7 @@ public final class UpgradePolicy {
     }
 
     /**
-     * Servers from 2.2.3 on have run in one cluster with 3.0. Beside 3.2, only 2.5 is expected to.
+     * Servers from 2.2.3 on have run in one cluster with 3.0. Beside 3.2, the oldest has been 2.5.
      */
     public static boolean needsLast2xFirst(MemberVersion from, MemberVersion to) {
         return isNacos3(to) && !since(from, since(to, "3.2.0") ? "2.5.0" : "2.2.3");
@@ -220,14 +229,36 @@ public final class UpgradePolicy {
 
     /** The obstacle that {@code --accept untested-target} removes. */
     public static Optional<Obstacle> untested(MemberVersion target) {
-        return !isNacos3(target) || between(target, TESTED_3X.text(), "3.2.0")
+        return !isNacos3(target)
+                        || between(target, TESTED_3X.text(), "3.2.0")
+                        || between(target, "3.2.2", "3.3.0")
                 ? Optional.empty()
                 : refuse(
                         UNTESTED_TARGET,
-                        "of Nacos 3.x, the driver has only run to %s and 3.1, and the target is %s"
+                        "of Nacos 3.x, the driver has only run to %s, 3.1 and 3.2.2, and the target is %s"
                                 .formatted(TESTED_3X, target),
                         "take one of those. Or read the target's upgrade notes, and give --accept "
                                 + UNTESTED_TARGET);
+    }
+
+    /** Advises a later patch of the target's minor release, if one is known. */
+    public static Optional<String> patchAdvice(MemberVersion target) {
+        Predicate<MemberVersion> sameMinor =
+                one -> one.major() == target.major() && one.minor() == target.minor();
+        return NEWEST_PATCHES.stream()
+                .filter(sameMinor)
+                .filter(newest -> newest.compareTo(target) > 0)
+                .findFirst()
+                .map(
+                        newest ->
+                                "Nacos %s has security fixes that %s lacks. Catamaran accepts it, and was tested with %s."
+                                        .formatted(
+                                                newest,
+                                                target,
+                                                TESTED_PATCHES.stream()
+                                                        .filter(sameMinor)
+                                                        .findFirst()
+                                                        .orElseThrow()));
     }
 
     private static Optional<Obstacle> refuse(String id, String reason, String remedy) {

@@ -207,6 +207,11 @@ public record DatabaseSettings(
         return platform().equals("derby") || url(0).isEmpty();
     }
 
+    /** The class of the JDBC driver; empty for MySQL's, which is the default. */
+    public Optional<String> driverClass() {
+        return properties.get("db.pool.config.driverClassName", "db.pool.config.driver-class-name");
+    }
+
     public Optional<String> url(int index) {
         return properties.get("db.url." + index, "db.url[" + index + "]", "db.url");
     }

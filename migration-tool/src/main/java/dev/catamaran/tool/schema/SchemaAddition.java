@@ -3,9 +3,14 @@ package dev.catamaran.tool.schema;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * A table or column that a release's own schema file has, and {@link NacosTables} does not.
@@ -67,6 +72,32 @@ public record SchemaAddition(String table, String column, String ddl) {
             }
         }
         return additions;
+    }
+
+    /** The place of the schema file for a database platform. */
+    public static String file(String platform) {
+        return "conf/" + platform.replace("postgresql", "pg") + "-schema.sql";
+    }
+
+    /**
+     * The columns of each table that a schema file creates, in lower case, whatever its dialect.
+     */
+    public static Map<String, Set<String>> columnsIn(String schemaFile) {
+        Map<String, Set<String>> tables = new TreeMap<>();
+        for (String statement :
+                split(plain(schemaFile).replace('"', '`').toLowerCase(Locale.ROOT), ';')) {
+            Matcher table = TABLE.matcher(statement);
+            if (table.matches()) {
+                tables.put(
+                        table.group(1),
+                        split(table.group(2), ',').stream()
+                                .map(COLUMN::matcher)
+                                .filter(Matcher::matches)
+                                .map(column -> column.group(1))
+                                .collect(Collectors.toCollection(TreeSet::new)));
+            }
+        }
+        return tables;
     }
 
     /** Empty unless the text is one statement that creates one table or adds one column. */

@@ -2,8 +2,10 @@ package dev.catamaran.tool.upgrade;
 
 import dev.catamaran.tool.live.nacos.ConfigClient;
 import dev.catamaran.tool.model.config.ConfigKey;
+import dev.catamaran.tool.records.ExportHeader;
 import dev.catamaran.tool.upgrade.plan.Content;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -41,4 +43,7 @@ public interface ContentClient {
      */
     List<String> repairDefaultNamespace(String address, Optional<Content> lastSeen)
             throws IOException;
+
+    /** Writes the configs and namespaces to a file that {@code catamaran migrate} reads. */
+    void export(String address, ExportHeader header, Path file) throws IOException;
 }

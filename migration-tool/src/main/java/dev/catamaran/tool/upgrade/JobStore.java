@@ -38,4 +38,7 @@ public interface JobStore {
 
     /** Adds a line to the log of actions and raw errors. A failure to do so stops nothing. */
     void log(String line);
+
+    /** Keeps the configs and namespaces of a server whose database the driver cannot dump. */
+    void saveConfigs(ContentClient client, String source) throws IOException;
 }

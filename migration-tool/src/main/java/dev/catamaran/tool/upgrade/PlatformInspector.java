@@ -6,6 +6,7 @@ import dev.catamaran.tool.upgrade.settings.SettingsControl;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -99,5 +100,26 @@ public interface PlatformInspector {
     /** The release in an archive or image. On Kubernetes, a check must have passed. */
     default String releaseIn(String artifact) throws IOException, InterruptedException {
         throw new IOException("this platform has no archives or images");
+    }
+
+    /** The plugins that an archive or image has of its own. */
+    default List<String> pluginsIn(String artifact) throws IOException, InterruptedException {
+        return List.of();
+    }
+
+    /**
+     * The text of an archive's or image's schema file for a database platform; empty if it has
+     * none.
+     */
+    default String schemaIn(String artifact, String database)
+            throws IOException, InterruptedException {
+        return "";
+    }
+
+    /**
+     * The columns of each table in the servers' database, in lower case. A check must have passed.
+     */
+    default Map<String, Set<String>> databaseColumns() throws IOException, InterruptedException {
+        throw new IOException("this platform cannot read the database");
     }
 }

@@ -16,6 +16,7 @@ import dev.catamaran.tool.upgrade.node.StartupProgress;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
 import dev.catamaran.tool.upgrade.plan.Client;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
+import dev.catamaran.tool.upgrade.plan.Extensions;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import dev.catamaran.tool.upgrade.plan.Fingerprint;
 import dev.catamaran.tool.upgrade.plan.Inventory;
@@ -562,7 +563,30 @@ final class SimulatedCluster implements ClusterClient, Platform, PlatformInspect
 
     @Override
     public CheckResult check(ClusterState cluster, int instances, Set<String> accepted) {
-        return CheckResult.of(findings).and(CheckResult.ofReleases(swaps.releases));
+        return CheckResult.of(findings)
+                .and(
+                        new CheckResult(
+                                List.of(),
+                                List.of(),
+                                List.of(),
+                                swaps.releases,
+                                false,
+                                Map.of(),
+                                extensions));
+    }
+
+    Extensions extensions = Extensions.NONE;
+    List<String> targetPlugins = List.of();
+    Map<String, Set<String>> columns = Map.of();
+
+    @Override
+    public List<String> pluginsIn(String artifact) {
+        return targetPlugins;
+    }
+
+    @Override
+    public Map<String, Set<String>> databaseColumns() {
+        return columns;
     }
 
     @Override

@@ -3,8 +3,10 @@ package dev.catamaran.tool.upgrade;
 import dev.catamaran.tool.live.nacos.ConfigClient;
 import dev.catamaran.tool.model.config.ConfigKey;
 import dev.catamaran.tool.model.config.ContentKey;
+import dev.catamaran.tool.records.ExportHeader;
 import dev.catamaran.tool.upgrade.plan.Content;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -122,5 +124,10 @@ final class SimulatedContent implements ContentClient {
             imported.clear();
         }
         return List.of();
+    }
+
+    @Override
+    public void export(String address, ExportHeader header, Path file) {
+        throw new UnsupportedOperationException("simulated configs have no content");
     }
 }

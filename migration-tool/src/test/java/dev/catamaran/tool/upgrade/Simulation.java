@@ -154,7 +154,9 @@ public final class Simulation implements JobStore {
                             true,
                             true,
                             Optional.empty(),
-                            file.rateLimit());
+                            file.rateLimit(),
+                            file.plugins(),
+                            file.thenPlugins());
         }
         return file;
     }
@@ -310,5 +312,13 @@ public final class Simulation implements JobStore {
     @Override
     public void log(String line) {
         rawErrors.add(line);
+    }
+
+    /** The servers whose configs were exported. */
+    final List<String> configExports = new ArrayList<>();
+
+    @Override
+    public void saveConfigs(ContentClient client, String source) {
+        configExports.add(source);
     }
 }

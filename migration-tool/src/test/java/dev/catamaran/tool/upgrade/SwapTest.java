@@ -9,9 +9,12 @@ import dev.catamaran.registry.records.ServiceEntry;
 import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.registry.records.ServiceRecord;
 import dev.catamaran.tool.model.config.ContentKey;
+import dev.catamaran.tool.release.NacosReleases;
+import dev.catamaran.tool.schema.DatabaseColumns;
 import dev.catamaran.tool.upgrade.driver.Driver.Outcome;
 import dev.catamaran.tool.upgrade.driver.Driver.Result;
 import dev.catamaran.tool.upgrade.plan.Client;
+import dev.catamaran.tool.upgrade.plan.Extensions;
 import dev.catamaran.tool.upgrade.plan.RecordChanges;
 import dev.catamaran.tool.upgrade.plan.Software;
 import dev.catamaran.tool.upgrade.plan.Step;
@@ -401,5 +404,41 @@ class SwapTest {
                 };
         assertEnds(simulation, simulation.upgrade(), Outcome.UPGRADED, "3.0.3", "the roll");
         assertThat(simulation.cluster.swaps.reloaded).anyMatch(server -> server.endsWith("2.5.1"));
+    }
+
+    @Test
+    void theLegacyAdapterLetsHttpClientsFollowTo32() {
+        Simulation simulation = cluster(1, "3.1.1", "3.2.2");
+        simulation.cluster.swaps.clients =
+                List.of(Client.of("10.1.1.1", "Nacos-Java-Client:v1.4.7", false));
+        assertThat(simulation.upgrade().message())
+                .contains("clients-cut-off", "nacos-api-legacy-adapter")
+                .doesNotContain("untested-target");
+        simulation.cluster.targetPlugins = List.of("plugins/nacos-api-legacy-adapter-3.2.0.jar");
+        assertThat(simulation.upgrade().outcome()).isEqualTo(Outcome.UPGRADED);
+    }
+
+    @Test
+    void anotherDatabaseNeedsItsColumnsAndABackupAndIsNeverAltered() {
+        Simulation simulation = cluster(1, "2.2.3", "2.5.2");
+        simulation.cluster.extensions = new Extensions(Optional.of("kingbase"), false, List.of());
+        simulation.cluster.columns = DatabaseColumns.neededBy(NacosReleases.version("2.2.3"), "");
+        assertThat(simulation.upgrade().message())
+                .contains(
+                        "database-backup",
+                        "the table config_info_gray",
+                        "the column his_config_info.gray_name");
+        assertThat(simulation.cluster.changes).isZero();
+
+        simulation.cluster.columns = DatabaseColumns.neededBy(NacosReleases.version("2.5.2"), "");
+        simulation.cluster.schemaApplied = true;
+        simulation.accepted = Set.of("database-backup");
+        Result result = simulation.upgrade();
+        assertThat(result.outcome()).isEqualTo(Outcome.UPGRADED);
+        assertThat(result.progress().steps())
+                .extracting(Step::name)
+                .contains("export")
+                .doesNotContain("backup", "schema");
+        assertThat(simulation.configExports).hasSize(1);
     }
 }

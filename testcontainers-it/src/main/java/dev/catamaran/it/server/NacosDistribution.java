@@ -15,8 +15,8 @@ import java.util.zip.ZipFile;
 import java.util.zip.ZipInputStream;
 
 /**
- * A Nacos server that the user supplies. Only its {@code nacos-server.jar} is used, and only read:
- * the settings, plugins and data of an installation are left alone.
+ * A Nacos server that the user supplies. Only its {@code nacos-server.jar} and, on 3.x, its plugins
+ * are used, and only read: the settings and data of an installation are left alone.
  *
  * @param jar its {@code nacos-server.jar}
  * @param version for example {@code 1.4.6}

@@ -96,6 +96,14 @@ public record SuppliedServer(SuppliedNacos nacos, Map<String, String> settings, 
                                 "-Dnacos.logs.path=" + home.resolve("logs"),
                                 "-Dnacos.server.ip=" + Addresses.host(seat.address()),
                                 "-Dnacos.standalone=" + seat.isStandalone()));
+        if (nacos.distribution().is("3")) {
+            // from 3.2 on, the distribution's plugins have the database and authentication
+            command.add(
+                    "-Dloader.path="
+                            + nacos.distribution().jar().resolveSibling("../plugins").normalize()
+                            + ","
+                            + home.resolve("plugins"));
+        }
         NacosServer.opens().stream()
                 .filter(word -> !word.equals("--add-opens"))
                 .forEach(opened -> command.add("--add-opens=" + opened));

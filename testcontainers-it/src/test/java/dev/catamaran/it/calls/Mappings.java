@@ -22,7 +22,7 @@ import org.springframework.web.bind.annotation.RequestMethod;
 /** Reads the request mappings from the classes of a release. */
 public final class Mappings {
     /** In 3.x, these jars serve the console and the MCP registry at ports of their own. */
-    private static final String OTHER_PORTS = ".*/nacos-(console|mcp-registry-adaptor)-.*";
+    private static final String OTHER_PORTS = ".*/nacos-(console|(mcp|ai)-registry-adaptor)-.*";
 
     private Mappings() {}
 

@@ -12,6 +12,7 @@ import dev.catamaran.it.report.Witness;
 import dev.catamaran.it.server.NacosClient;
 import dev.catamaran.it.upgrade.Observation.Kind;
 import dev.catamaran.judgement.Phase;
+import dev.catamaran.tool.release.NacosReleases;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
@@ -84,6 +85,17 @@ abstract class ClusterRun {
         this.folder = Path.of("target", "scenarios", row.id()).toAbsolutePath();
         this.driver = new DriverCli(this);
         Supplies.archive(row.from());
+        for (String release : row.releases()) {
+            plugins(release);
+        }
+    }
+
+    /** The jars that a release needs for this row's applications and database. */
+    final List<Path> plugins(String release) throws IOException {
+        if (!NacosReleases.is(release, NacosReleases::servesHttpClients)) {
+            return Supplies.plugins("legacy-adapter");
+        }
+        return row.has(Postgres.OPTION) ? Supplies.plugins("postgresql-" + release) : List.of();
     }
 
     /** Starts the servers, and waits until they serve. */
@@ -223,11 +235,13 @@ abstract class ClusterRun {
     void initWith(List<String> options) throws IOException {
         List<String> command = new ArrayList<>(List.of("upgrade", "init"));
         command.addAll(options);
+        plugins(row.to()).forEach(jar -> command.add("--plugin=" + jar));
         if (row.value("via").isPresent()) {
             command.add("--via=" + artifact(row.value("via").get()));
         }
         if (!row.then().isEmpty() && !row.isSingle()) {
             command.add("--then=" + artifact(row.then()));
+            plugins(row.then()).forEach(jar -> command.add("--then-plugin=" + jar));
         }
         Files.deleteIfExists(driver.folder().resolve(FILE));
         driver.expect(0, command.toArray(String[]::new));
@@ -270,6 +284,9 @@ abstract class ClusterRun {
             request(Workload.BEGIN_HEAVY);
             // only audited persistent instances are deregistered
             audit();
+        }
+        if (row.has(Postgres.OPTION)) {
+            command.add("--accept=database-backup");
         }
         probedInJraft = false;
         long from = System.currentTimeMillis();

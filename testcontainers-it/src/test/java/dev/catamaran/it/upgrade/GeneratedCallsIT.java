@@ -17,12 +17,14 @@ import dev.catamaran.it.report.InSuite;
 import dev.catamaran.it.report.Suite;
 import dev.catamaran.it.server.NacosDistribution;
 import dev.catamaran.it.server.ServerCluster;
+import dev.catamaran.tool.release.GeneratedDifferences;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -37,7 +39,7 @@ import org.junit.jupiter.api.Test;
 @Tag("full")
 class GeneratedCallsIT {
     static final List<String> RELEASES =
-            List.of("1.3.2", "1.4.3", "2.0.3", "2.2.3", "2.5.2", "3.1.1");
+            List.of("1.3.2", "1.4.3", "2.0.3", "2.2.3", "2.5.2", "3.1.1", "3.2.2");
 
     /** A member stands between these releases, and relays configs to the later one. */
     private static final List<String> AROUND_MEMBER = List.of("1.4.3", "2.5.2");
@@ -145,12 +147,27 @@ class GeneratedCallsIT {
                 .until(() -> server.http("PUT", "/v1/ns/operator/switches", off).status() == 200);
     }
 
-    private static Map<String, Set<String>> routes() throws IOException {
-        Map<String, Set<String>> routes = new HashMap<>();
+    /** The table's cell for each route of each release. */
+    private static Map<String, Map<String, String>> routes() throws IOException {
+        Map<String, Map<String, String>> routes = new HashMap<>();
         for (String release : RELEASES) {
-            routes.put(
-                    release, Mappings.of(NacosDistribution.open(Supplies.archive(release)).jar()));
-            assertThat(routes.get(release)).as(release).contains("GET /v1/ns/instance/list");
+            Map<String, String> cells = new HashMap<>();
+            for (Path jar : ReleaseServers.adapter(release)) {
+                Mappings.of(jar).forEach(route -> cells.put(route, GeneratedDifferences.ADAPTER));
+            }
+            Path server = NacosDistribution.open(Supplies.archive(release)).jar();
+            Set<String> own = new HashSet<>();
+            for (Path file : ClusterRun.filesIn(server.getParent().getParent())) {
+                if (file.toString().endsWith(".jar")) {
+                    own.addAll(Mappings.of(file));
+                }
+            }
+            own.forEach(
+                    route ->
+                            cells.merge(
+                                    route, "yes", (both, map) -> GeneratedDifferences.WITHOUT_ADAPTER));
+            assertThat(cells).as(release).containsKey("GET /v1/ns/instance/list");
+            routes.put(release, cells);
         }
         return routes;
     }

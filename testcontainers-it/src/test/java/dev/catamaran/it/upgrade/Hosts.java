@@ -88,8 +88,8 @@ final class Hosts implements AutoCloseable {
     }
 
     /** Runs statements in Nacos's database. */
-    void sql(String statements) throws IOException {
-        execute(new ProcessBuilder(script("sql", List.of("-e", statements))));
+    String sql(String statements) throws IOException {
+        return execute(new ProcessBuilder(script("sql", List.of("-e", statements))));
     }
 
     /** Changes the firewall of a host. */

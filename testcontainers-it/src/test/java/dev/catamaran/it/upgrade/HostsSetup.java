@@ -50,6 +50,9 @@ final class HostsSetup extends ClusterRun {
                         "mysql=" + Supplies.mysql(),
                         "logins=file",
                         row.isSingle() ? "mode=standalone" : "mode=cluster"));
+        if (row.has(Postgres.OPTION)) {
+            plugins(row.from()).forEach(jar -> options.add("plugin=" + jar));
+        }
         row.settings().forEach(setting -> options.add("setting=" + setting));
         for (String option : row.options()) {
             switch (option.split("=", -1)[0]) {
@@ -132,6 +135,16 @@ final class HostsSetup extends ClusterRun {
             assertThat(driver.folder().resolve(FILE)).content().contains("\nlayout: in-place");
         } else {
             driver.set("layout", row.has("old-file") ? "" : "separate");
+        }
+    }
+
+    @Override
+    void beforeUpgrade() throws IOException {
+        if (row.has(Postgres.OPTION)) {
+            new Postgres(this).refuseAndExtendSchema();
+        }
+        if (row.has("same-database")) {
+            new TrialDatabase(this).assertUnchanged();
         }
     }
 
@@ -221,6 +234,9 @@ final class HostsSetup extends ClusterRun {
 
     @Override
     void afterUpgrade() throws IOException {
+        if (row.has(Postgres.OPTION)) {
+            new Postgres(this).assertBackupAndPlugins();
+        }
         if (row.has("restart")) {
             restart();
         }

@@ -11,6 +11,7 @@ import dev.catamaran.it.server.NacosDistribution;
 import dev.catamaran.it.server.ServerCluster;
 import dev.catamaran.it.server.SuppliedNacos;
 import dev.catamaran.it.server.SuppliedServer;
+import dev.catamaran.tool.release.NacosReleases;
 import java.io.IOException;
 import java.io.Writer;
 import java.net.URI;
@@ -75,7 +76,20 @@ final class ReleaseServers {
         return member;
     }
 
+    /** The jars that a release needs to serve the v1 and v2 routes. */
+    static List<Path> adapter(String release) throws IOException {
+        return NacosReleases.is(release, NacosReleases::servesHttpClients)
+                ? List.of()
+                : Supplies.plugins("legacy-adapter");
+    }
+
     private static void start(ServerCluster nacos, String release) throws IOException {
+        for (Path jar : adapter(release)) {
+            Files.copy(
+                    jar,
+                    Files.createDirectories(nacos.node(0).home().resolve("plugins"))
+                            .resolve(jar.getFileName()));
+        }
         nacos.start();
         await(release)
                 .atMost(Duration.ofMinutes(10))

@@ -4,6 +4,7 @@ import dev.catamaran.it.server.SuppliedNacos;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 
@@ -98,5 +99,14 @@ final class Supplies {
         String why = reason + " (docs/how-to/test-the-whole-upgrade.md)";
         System.err.println("NOT RUN, " + why);
         return Assumptions.abort(why);
+    }
+
+    /** The jars in a subfolder of the supplied plugins, such as {@code legacy-adapter}. */
+    static List<Path> plugins(String name) throws IOException {
+        Path folder = path("catamaran.it.plugins", "").resolve(name);
+        assume(Files.isDirectory(folder), folder + " is no folder");
+        return ClusterRun.filesIn(folder).stream()
+                .filter(file -> file.toString().endsWith(".jar"))
+                .toList();
     }
 }

@@ -20,6 +20,7 @@ import picocli.CommandLine.Spec;
             SchemaPlanCommand.class,
             SchemaApplyCommand.class,
             SchemaDumpCommand.class,
+            SchemaColumnsCommand.class,
             ImportDerbyCommand.class
         },
         footer = {

@@ -25,6 +25,7 @@ import dev.catamaran.tool.upgrade.live.HttpCluster;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import dev.catamaran.tool.upgrade.plan.NodeState;
 import dev.catamaran.tool.upgrade.plan.Software;
+import dev.catamaran.tool.upgrade.platform.PluginJars;
 import dev.catamaran.tool.upgrade.process.CommandProcess;
 import java.io.IOException;
 import java.net.URI;
@@ -62,8 +63,9 @@ import picocli.CommandLine.Spec;
             "",
             "With --member alone, the file has example commands that you adapt.",
             "",
-            "A single server, and a cluster of 2.2.3 or later, go straight to 2.5, 3.0 or 3.1. An"
-                    + " older cluster goes to 2.5 first; name 3.x with --then."
+            "A single server, and a cluster of 2.2.3 or later, go straight to 2.5, 3.0 or 3.1. A"
+                + " single server and a cluster of 2.5 also go straight to 3.2. An older cluster"
+                + " goes to 2.5 first; name 3.x with --then."
         },
         footer = {
             "",
@@ -148,9 +150,23 @@ final class UpgradeInitCommand implements Callable<Integer> {
             names = "--then",
             paramLabel = "RELEASE",
             description =
-                    "For a cluster before 2.2.3: the archive or image of a Nacos 3.x to go on to,"
+                    "For a cluster: the archive or image of a Nacos 3.x to go on to,"
                             + " once the target runs.")
     private @Nullable String then;
+
+    @Option(
+            names = "--plugin",
+            paramLabel = "JAR",
+            description =
+                    "A jar for the target's folder plugins, such as the legacy adapter of Nacos 3.2"
+                            + " or a database plugin; may be repeated.")
+    private List<Path> plugins = new ArrayList<>();
+
+    @Option(
+            names = "--then-plugin",
+            paramLabel = "JAR",
+            description = "The same for the release of --then.")
+    private List<Path> thenPlugins = new ArrayList<>();
 
     @Option(
             names = "--compose",
@@ -215,7 +231,9 @@ final class UpgradeInitCommand implements Callable<Integer> {
                     NewFile.of(
                             inContainers ? containers() : hosts(findings),
                             findings,
-                            thenLine(inContainers, findings));
+                            pluginLines("plugins", plugins, findings)
+                                    + thenLine(inContainers, findings)
+                                    + pluginLines("then-plugins", thenPlugins, findings));
         } catch (StepFailedException refusal) {
             return Refusals.print(String.valueOf(refusal.getMessage()), spec);
         }
@@ -237,6 +255,15 @@ final class UpgradeInitCommand implements Callable<Integer> {
                                 file.nodes(),
                                 "notes",
                                 file.notes()));
+    }
+
+    private static String pluginLines(String key, List<Path> jars, List<Finding> findings) {
+        StringBuilder text = new StringBuilder(jars.isEmpty() ? "" : "\n" + key + ":\n");
+        for (Path jar : jars) {
+            PluginJars.check(jar).ifPresent(findings::add);
+            text.append("  - " + YamlText.quoted(jar.toAbsolutePath().normalize()) + "\n");
+        }
+        return text.toString();
     }
 
     private String thenLine(boolean inContainers, List<Finding> findings) {

@@ -286,6 +286,25 @@ public record Catalog(Transport transport, ServerKind kind) {
 
     /** This server's subscribers of a service, and of all whose names contain its name. */
     public List<Subscriber> subscribers(ServiceKey key) throws IOException {
+        if (kind.isV3()) {
+            ServerCall call =
+                    get("/v3/admin/ns/service/subscribers")
+                            .apart(key)
+                            .with("aggregation", "false")
+                            .page(1, ALL);
+            return transport
+                    .send(call)
+                    .data()
+                    .path("pageItems")
+                    .valueStream()
+                    .map(
+                            one ->
+                                    new Subscriber(
+                                            key,
+                                            one.path("ip").asString("unknown"),
+                                            one.path("agent").asString("")))
+                    .toList();
+        }
         ServerReply reply =
                 transport.send(
                         get("/v1/ns/service/subscribers")
@@ -320,6 +339,14 @@ public record Catalog(Transport transport, ServerKind kind) {
 
     /** The IPs of the clients that listen to a config, at any member. */
     public Set<String> listeners(ConfigKey key) throws IOException {
+        if (kind.isV3()) {
+            ServerCall call =
+                    get("/v3/admin/cs/config/listener")
+                            .with("namespaceId", key.namespace())
+                            .with("groupName", key.group())
+                            .with("dataId", key.dataId());
+            return Set.copyOf(transport.send(call).data().path("listenersStatus").propertyNames());
+        }
         ServerReply reply =
                 transport.send(
                         get("/v1/cs/configs/listener")

@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import tools.jackson.databind.JsonNode;
 
 /** Compares the configs that a server would serve with known MD5s, as a client's listener does. */
 public record ConfigCache(Transport transport) {
@@ -46,6 +47,43 @@ public record ConfigCache(Transport transport) {
                     differing.add(
                             new ConfigKey(
                                     fields.length > 2 ? fields[2] : "", fields[1], fields[0]));
+                }
+            }
+        }
+        return differing;
+    }
+
+    /** The same for Nacos 3.2 and later, which have no HTTP route for listeners. */
+    public static Set<ConfigKey> differingOverGrpc(LiveServer server, Map<ConfigKey, String> md5s)
+            throws IOException {
+        List<Map<String, String>> contexts = new ArrayList<>();
+        md5s.forEach(
+                (key, md5) ->
+                        contexts.add(
+                                Map.of(
+                                        "tenant",
+                                        key.namespace(),
+                                        "group",
+                                        key.group(),
+                                        "dataId",
+                                        key.dataId(),
+                                        "md5",
+                                        md5)));
+        Set<ConfigKey> differing = new HashSet<>();
+        try (GrpcConnection connection = new GrpcConnection(server)) {
+            for (int from = 0; from < contexts.size(); from += BATCH) {
+                var batch = contexts.subList(from, Math.min(from + BATCH, contexts.size()));
+                JsonNode answer =
+                        connection.request(
+                                "ConfigBatchListenRequest",
+                                Map.of("listen", true, "configListenContexts", batch));
+                GrpcConnection.requireSuccess(answer);
+                for (JsonNode changed : answer.path("changedConfigs")) {
+                    differing.add(
+                            new ConfigKey(
+                                    changed.path("tenant").asString(""),
+                                    changed.path("group").asString(""),
+                                    changed.path("dataId").asString("")));
                 }
             }
         }

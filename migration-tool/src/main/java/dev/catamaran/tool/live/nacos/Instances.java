@@ -123,9 +123,9 @@ public record Instances(Transport transport, ServerKind kind) {
         send(withFields("PUT", adminPath(), instance, false));
     }
 
-    /** Sets an instance's weight and offline flag as an operator would. */
-    public void edit(InstanceRecord instance) throws IOException {
-        send(withFields("PUT", adminPath(), instance, instance.enabled()));
+    /** The request that sets an instance's weight and offline flag as an operator would. */
+    public ServerCall edit(InstanceRecord instance) {
+        return withFields("PUT", adminPath(), instance, instance.enabled());
     }
 
     /** Asks the server to remove a service, which it refuses unless that is empty. */
@@ -235,7 +235,11 @@ public record Instances(Transport transport, ServerKind kind) {
     }
 
     void send(ServerCall call) throws IOException {
-        ServerReply reply = transport.send(call);
+        requireDone(transport.send(call));
+    }
+
+    /** Fails unless the reply acknowledges a write. */
+    public static void requireDone(ServerReply reply) throws IOException {
         if (!reply.isDone()) {
             throw BadReplyException.of(reply);
         }

@@ -228,14 +228,13 @@ public record ServerApi(Transport transport, ServerKind kind) {
      * The addresses of the ephemeral instances that a server of 2.2 on keeps by HTTP heartbeats.
      */
     public List<String> heartbeatAddresses() throws IOException {
-        return get("/v2/ns/client/list")
-                .jsonIfOk()
-                .path("data")
-                .valueStream()
-                .map(id -> id.asString(""))
-                .filter(id -> id.endsWith("#true"))
-                .map(id -> id.replaceFirst(":\\d+#true$", ""))
-                .toList();
+        return new NamingClients(transport, kind)
+                .ids().orElse(List.of()).stream()
+                        .filter(id -> id.endsWith("#true"))
+                        // the driver's canaries, whose clients outlive a job by some minutes
+                        .filter(id -> !id.matches("127\\.0\\.\\d\\.\\d+:9#true"))
+                        .map(id -> id.replaceFirst(":\\d+#true$", ""))
+                        .toList();
     }
 
     /** The naming switches that have a plain value. Fails on a bad answer. */

@@ -204,6 +204,12 @@ public final class ComposePlatform extends EnginePlatform {
     }
 
     @Override
+    protected Output readColumns(String address, Input driver)
+            throws IOException, InterruptedException {
+        return engine.attempt(join(schema(address, "columns", "--json"), "--driver=-"), driver);
+    }
+
+    @Override
     public void dumpDatabase(Request request)
             throws IOException, StepFailedException, InterruptedException {
         Path dump =

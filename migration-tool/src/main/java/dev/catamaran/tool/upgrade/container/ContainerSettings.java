@@ -8,6 +8,7 @@ import dev.catamaran.registry.settings.ProcessSettings;
 import dev.catamaran.tool.companion.ImageVariables;
 import dev.catamaran.tool.companion.Plugins;
 import dev.catamaran.tool.companion.SecurityNotes;
+import dev.catamaran.tool.companion.Setting;
 import dev.catamaran.tool.companion.SettingsReport;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.model.Refusal;
@@ -15,6 +16,7 @@ import dev.catamaran.tool.schema.DatabaseSettings;
 import dev.catamaran.tool.schema.SchemaException;
 import dev.catamaran.tool.upgrade.file.Node;
 import dev.catamaran.tool.upgrade.node.StartupProgress;
+import dev.catamaran.tool.upgrade.plan.Baseline;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import dev.catamaran.tool.upgrade.platform.NodeSettings;
@@ -49,6 +51,8 @@ public record ContainerSettings(
         Map<String, String> nacos2,
         Map<String, String> companion,
         Map<String, String> trial) {
+    private static final String PLUGINS_HIDDEN = "plugins-hidden";
+
     /** Matches the names of the image's variables that hold secrets. */
     static final String SECRET_VARIABLE = ".*(PASSWORD|TOKEN|IDENTITY_VALUE)";
 
@@ -80,8 +84,10 @@ public record ContainerSettings(
     }
 
     /** Whether the later images must be searched for plugins, which takes seconds. */
-    public static boolean havePlugins(Collection<ContainerSettings> nodes) {
-        return nodes.stream().anyMatch(node -> !node.report.lostPlugins().isEmpty());
+    public static boolean havePlugins(Collection<ContainerSettings> nodes, List<String> mounts) {
+        return mounts.stream()
+                        .anyMatch(mount -> mount.matches(HOME + "/plugins(/(?!peer-finder).*)?"))
+                || nodes.stream().anyMatch(node -> !node.report.lostPlugins().isEmpty());
     }
 
     /**
@@ -100,6 +106,37 @@ public record ContainerSettings(
                         .toList();
         SettingsReport judged = report.withPlugins(later, DatabaseSettings.of(process).direct());
         return new ContainerSettings(process, judged, member, nacos2, companion, trial);
+    }
+
+    /** Finds the target's plugins that a mount would hide, or would load beside another version. */
+    public Optional<Finding> mountedPlugins(
+            String address, List<String> ofTarget, List<String> mounts, Set<String> accepted) {
+        Predicate<String> mounted =
+                plugin -> mounts.stream().anyMatch(Path.of(HOME, plugin)::startsWith);
+        List<String> kept =
+                report.settings().stream()
+                        .filter(one -> one.source().equals(Plugins.SOURCE))
+                        .map(Setting::key)
+                        .filter(mounted)
+                        .toList();
+        List<String> affected =
+                ofTarget.stream()
+                        .filter(
+                                plugin ->
+                                        !kept.contains(plugin)
+                                                && (mounted.test(plugin)
+                                                        || Plugins.contains(kept, plugin)))
+                        .toList();
+        String evidence =
+                "a mount in %s/plugins would hide these jars of the target, or load a second version of them: %s"
+                        .formatted(HOME, Baseline.some(affected));
+        String remedy =
+                "remove that mount, and build any jars that the running release needs into its"
+                        + " image. Name the target's jars under plugins in the upgrade file. If the"
+                        + " mounted jars suit the target, add --accept "
+                        + PLUGINS_HIDDEN;
+        return new Finding(address, PLUGINS_HIDDEN, evidence, remedy)
+                .when(!affected.isEmpty() && !accepted.contains(PLUGINS_HIDDEN));
     }
 
     /**
@@ -226,7 +263,9 @@ public record ContainerSettings(
                         report.digests(),
                         report.heapMb(),
                         report.notes(),
-                        report.derby());
+                        report.derby(),
+                        report.database(),
+                        report.authentication());
         String json = JsonMapper.shared().writeValueAsString(usable);
         return JsonMapper.shared()
                 .readValue(json.replace(copy.root().toString(), ""), SettingsReport.class);

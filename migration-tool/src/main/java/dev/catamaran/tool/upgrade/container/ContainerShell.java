@@ -1,11 +1,15 @@
 package dev.catamaran.tool.upgrade.container;
 
+import dev.catamaran.registry.settings.ProcessSettings;
 import dev.catamaran.registry.settings.SavedText;
 import dev.catamaran.tool.companion.Plugins;
 import dev.catamaran.tool.home.DurableFiles;
 import dev.catamaran.tool.home.ServerJar;
+import dev.catamaran.tool.schema.DatabaseColumns;
+import dev.catamaran.tool.schema.DatabaseSettings;
 import dev.catamaran.tool.schema.SchemaAddition;
 import dev.catamaran.tool.upgrade.traffic.Bash;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -14,6 +18,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
 
 /** Runs shell scripts in a container. */
 @FunctionalInterface
@@ -124,8 +130,47 @@ public interface ContainerShell {
         }
     }
 
-    /** The text of its Nacos's schema file; empty if it has none. */
-    default String nacosSchema() throws IOException, InterruptedException {
-        return text("[ ! -f %1$s ] || cat %1$s".formatted(HOME + "/" + SchemaAddition.FILE));
+    /**
+     * The text of its Nacos's schema file; empty if it has none. From 3.2 on, the database's plugin
+     * has a copy.
+     */
+    default String nacosSchema(String database) throws IOException, InterruptedException {
+        String file = SchemaAddition.file(database);
+        String text = text("[ ! -f %1$s ] || cat %1$s".formatted(HOME + "/" + file));
+        if (!text.isEmpty()) {
+            return text;
+        }
+        String name = file.replace("conf/", "META-INF/");
+        ByteArrayOutputStream jar = new ByteArrayOutputStream();
+        copyJarWith(name, "plugins/*.jar", jar);
+        try (ZipInputStream zip = new ZipInputStream(new ByteArrayInputStream(jar.toByteArray()))) {
+            for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+                if (entry.getName().equals(name)) {
+                    return SavedText.decode(zip.readNBytes(1 << 20));
+                }
+            }
+        }
+        return "";
+    }
+
+    /** Copies the jar that has the running server's JDBC driver. */
+    default void copyJdbcDriver(ProcessSettings server, OutputStream out)
+            throws IOException, InterruptedException {
+        copyJarWith(
+                DatabaseColumns.driverEntry(DatabaseSettings.of(server)),
+                "plugins/*.jar plugins/*/*.jar " + ServerJar.PATH,
+                out);
+    }
+
+    /**
+     * Copies nothing if no jar has the entry. The names in a jar are not compressed, so grep finds
+     * them.
+     */
+    private void copyJarWith(String entry, String jars, OutputStream out)
+            throws IOException, InterruptedException {
+        run(
+                "cd %s; jar=$(grep -lsF -e %s %s | head -n 1); [ -z \"$jar\" ] || cat \"$jar\""
+                        .formatted(HOME, Bash.quoted(entry), jars),
+                out);
     }
 }

@@ -7,6 +7,7 @@ import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.upgrade.callers.AccessLog;
 import dev.catamaran.tool.upgrade.file.EngineDeployment;
+import dev.catamaran.tool.upgrade.file.TargetPlugins;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
 import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.live.SchemaAnswer;
@@ -15,6 +16,8 @@ import dev.catamaran.tool.upgrade.plan.ClusterState;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import dev.catamaran.tool.upgrade.plan.NodeState;
 import dev.catamaran.tool.upgrade.plan.Software;
+import dev.catamaran.tool.upgrade.platform.PlatformContext;
+import dev.catamaran.tool.upgrade.platform.PluginJars;
 import dev.catamaran.tool.upgrade.traffic.AccessLogScript;
 import dev.catamaran.tool.upgrade.traffic.DelayWrites;
 import java.io.IOException;
@@ -147,11 +150,23 @@ public abstract class EngineCheck {
             }
         }
         helpers(file);
-        if (images.isPresent() && ContainerSettings.havePlugins(settings.values())) {
+        if (images.isPresent()
+                && ContainerSettings.havePlugins(
+                        settings.values(),
+                        mounts.values().stream().flatMap(List::stream).toList())) {
             List<List<String>> plugins = new ArrayList<>();
             for (String image : images.get().releases().keySet()) {
                 plugins.add(engines.get(0).shellIn(image).nacosPlugins());
             }
+            List<String> ofTarget = plugins.get(plugins.size() - 1);
+            settings.forEach(
+                    (at, read) ->
+                            read.mountedPlugins(
+                                            at,
+                                            ofTarget,
+                                            mounts.getOrDefault(at, List.of()),
+                                            accepted)
+                                    .ifPresent(findings::add));
             settings.replaceAll(
                     (at, read) -> read.withPlugins(plugins, mounts.getOrDefault(at, List.of())));
         }
@@ -177,7 +192,7 @@ public abstract class EngineCheck {
                 next.mountedFilesNote(mounted).ifPresent(notes::add);
                 platform.saved.save(platform.name(node.getKey()), next);
             }
-            if (!judged.embedded()) {
+            if (judged.usesMysql()) {
                 judged = judged.and(database(platform, images.orElseThrow().schemaVersion()));
             }
         }
@@ -230,6 +245,23 @@ public abstract class EngineCheck {
                             + " server only at the trial start.");
         }
         return SchemaAnswer.of(address, platform.checkSchema(address, options));
+    }
+
+    /**
+     * Gives every engine the target's image with the file's plugins, and returns what prevents
+     * that.
+     */
+    List<Finding> addPlugins(PlatformContext context) throws IOException, InterruptedException {
+        findings.addAll(PluginJars.check(context.directory(), context.file()));
+        TargetPlugins plugins = context.file().plugins();
+        for (DockerEngine engine : engines) {
+            if (!plugins.jars().isEmpty()
+                    && findings.isEmpty()
+                    && isUsable(engine, plugins.release())) {
+                new PluginImage(engine, new PluginJars(context.directory(), plugins)).make();
+            }
+        }
+        return findings;
     }
 
     /** Returns the releases, if every image can be used on every engine. */

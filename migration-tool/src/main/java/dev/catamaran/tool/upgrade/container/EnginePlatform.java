@@ -17,6 +17,7 @@ import dev.catamaran.tool.upgrade.file.UpgradeFile;
 import dev.catamaran.tool.upgrade.live.SchemaAnswer;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
+import dev.catamaran.tool.upgrade.plan.Finding;
 import dev.catamaran.tool.upgrade.platform.Cleanup;
 import dev.catamaran.tool.upgrade.platform.DataChange;
 import dev.catamaran.tool.upgrade.platform.PlatformContext;
@@ -31,6 +32,7 @@ import dev.catamaran.tool.upgrade.settings.SettingsControl;
 import dev.catamaran.tool.upgrade.traffic.AccessLogScript;
 import dev.catamaran.tool.upgrade.traffic.Bash;
 import dev.catamaran.tool.upgrade.traffic.PacketFilter;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -124,6 +126,13 @@ public abstract class EnginePlatform implements ServerControl {
     protected abstract Output checkSchema(String address, List<String> options)
             throws IOException, InterruptedException;
 
+    /**
+     * Runs {@code catamaran schema columns --json} in the same way, with the jar of this JDBC
+     * driver.
+     */
+    protected abstract Output readColumns(String address, Input driver)
+            throws IOException, InterruptedException;
+
     protected abstract EngineCheck newCheck() throws IOException, InterruptedException;
 
     @Override
@@ -131,6 +140,10 @@ public abstract class EnginePlatform implements ServerControl {
             throws InterruptedException {
         try {
             EngineCheck check = newCheck();
+            List<Finding> badPlugins = check.addPlugins(context);
+            if (!badPlugins.isEmpty()) {
+                return CheckResult.of(badPlugins);
+            }
             Optional<ReleaseImages> images = check.images(file.way(), file.via());
             releases = images.orElse(null);
             return check.runAndSave(this, images, cluster, accepted);
@@ -476,8 +489,21 @@ public abstract class EnginePlatform implements ServerControl {
     }
 
     @Override
-    public String targetSchema() throws IOException, InterruptedException {
-        return engine(file.addresses().get(0)).shellIn(deployment.nacos2Image()).nacosSchema();
+    public String schemaIn(String image, String database) throws IOException, InterruptedException {
+        return engine(file.addresses().get(0)).shellIn(image).nacosSchema(database);
+    }
+
+    @Override
+    public List<String> pluginsIn(String image) throws IOException, InterruptedException {
+        return engine(file.addresses().get(0)).shellIn(image).nacosPlugins();
+    }
+
+    @Override
+    public Map<String, Set<String>> databaseColumns() throws IOException, InterruptedException {
+        String address = file.addresses().get(0);
+        ByteArrayOutputStream driver = new ByteArrayOutputStream();
+        shell(address).copyJdbcDriver(settings(address).process(), driver);
+        return SchemaAnswer.columns(readColumns(address, driver::writeTo));
     }
 
     @Override

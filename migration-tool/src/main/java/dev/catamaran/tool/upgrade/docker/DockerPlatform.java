@@ -1,6 +1,7 @@
 package dev.catamaran.tool.upgrade.docker;
 
 import static dev.catamaran.tool.upgrade.container.DockerEngine.join;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.catamaran.registry.settings.ProcessSettings;
 import dev.catamaran.tool.companion.ImageVariables;
@@ -28,6 +29,7 @@ import dev.catamaran.tool.upgrade.process.CommandProcess.Output;
 import dev.catamaran.tool.upgrade.process.Ssh;
 import dev.catamaran.tool.upgrade.traffic.Bash;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -280,6 +282,18 @@ public final class DockerPlatform extends EnginePlatform {
             throws IOException, InterruptedException {
         return engine(address)
                 .attempt(join(schema(address, "check", "--json"), options), settingsInput(address));
+    }
+
+    @Override
+    protected Output readColumns(String address, Input driver)
+            throws IOException, InterruptedException {
+        String settings = Files.readString(saved.processFile(name(address))).replace('\n', ' ');
+        Input both =
+                out -> {
+                    out.write((settings + "\n").getBytes(UTF_8));
+                    driver.writeTo(out);
+                };
+        return engine(address).attempt(schema(address, "columns", "--json", "--driver=-"), both);
     }
 
     @Override

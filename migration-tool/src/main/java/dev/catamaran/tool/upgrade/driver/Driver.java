@@ -366,12 +366,15 @@ public final class Driver {
     private String take(Step step) throws IOException, StepFailedException, InterruptedException {
         switch (step.kind()) {
             case PREFLIGHT -> preflight(step);
-            case BACKUP -> {
+            case BACKUP, EXPORT -> {
                 begin(step);
                 String first = file.addresses().get(0);
                 Inventory now = observer.inventory(first);
                 job.store().saveExport(now.records(), first);
                 job.store().save(Saved.FIRST_BASELINE, Baseline.of(List.of(now)));
+                if (step.kind() == Step.Kind.EXPORT) {
+                    job.store().saveConfigs(observer.cluster().content(), first);
+                }
                 // Derby stays untouched in the old home
                 if (step.isStaged() || job.usesMysql()) {
                     job.once(CommandName.BACKUP_DATABASE, first);

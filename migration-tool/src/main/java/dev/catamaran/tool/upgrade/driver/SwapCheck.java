@@ -9,7 +9,6 @@ import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.plan.Baseline;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
-import dev.catamaran.tool.upgrade.plan.Client;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import dev.catamaran.tool.upgrade.plan.Inventory;
@@ -34,8 +33,6 @@ import java.util.stream.Collectors;
  */
 record SwapCheck(Observer observer, Duration limit, Set<String> accepted) {
 
-    private static final String CUT_OFF = "clients-cut-off";
-
     /**
      * Checks the way.
      *
@@ -51,16 +48,7 @@ record SwapCheck(Observer observer, Duration limit, Set<String> accepted) {
             return CheckResult.of(findings);
         }
         String target = known.target();
-        List<Client> cutOff = SwapPlanner.cutOff(known.clients(), target);
-        if (!cutOff.isEmpty() && !accepted.contains(CUT_OFF)) {
-            String clients = String.join("; ", Client.describe(cutOff));
-            String evidence = "Nacos %s does not serve %s".formatted(target, clients);
-            String remedy =
-                    "move them to an SDK of 2.x, or give the target its adapter for the old"
-                            + " API and add --accept "
-                            + CUT_OFF;
-            findings.add(new Finding("", CUT_OFF, evidence, remedy));
-        }
+
         List<CheckResult> read = new ArrayList<>(List.of(CheckResult.NOTHING));
         Observer.Check reading =
                 () -> {
@@ -99,7 +87,7 @@ record SwapCheck(Observer observer, Duration limit, Set<String> accepted) {
                             + " public. Their earlier history and their tags stay in the database,"
                             + " but its console does not show them.");
         }
-        if (NacosReleases.validatesHealthChecks(NacosReleases.version(target))) {
+        if (NacosReleases.skipsUnsafeHttpChecks(NacosReleases.version(target))) {
             Set<String> probed =
                     inventory.records().entries().values().stream()
                             .filter(SwapCheck::hasHttpCheck)
@@ -108,9 +96,28 @@ record SwapCheck(Observer observer, Duration limit, Set<String> accepted) {
             if (!probed.isEmpty()) {
                 notes.add(
                         CheckResult.CALLERS
-                                + "Nacos %s skips HTTP health checks whose target it does not allow, and the health then never changes. Read its release notes for %s."
+                                + "Nacos %s skips HTTP health checks whose path or headers it does not allow, and the health then never changes. Read its release notes for %s."
                                         .formatted(target, Baseline.some(probed)));
             }
+        }
+        List<String> oddHosts =
+                inventory
+                        .instances()
+                        .filter(
+                                one ->
+                                        !one.ephemeral()
+                                                && !one.key()
+                                                        .ip()
+                                                        .matches(
+                                                                "[\\w.-]+|\\[?\\p{XDigit}*:[\\p{XDigit}.]*:[\\p{XDigit}:.]*]?"))
+                        .map(one -> one.key().toString())
+                        .toList();
+        if (!oddHosts.isEmpty()
+                && NacosReleases.checksOnlyPlainHosts(NacosReleases.version(target))) {
+            notes.add(
+                    CheckResult.CALLERS
+                            + "Nacos %s fails the health check of an instance whose address is more than a host name or an IP address: %s."
+                                    .formatted(target, Baseline.some(oddHosts)));
         }
         return new CheckResult(findings, notes);
     }

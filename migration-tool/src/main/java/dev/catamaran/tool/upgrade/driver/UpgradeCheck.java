@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade.driver;
 
+import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.tool.companion.SecurityNotes;
 import dev.catamaran.tool.release.ReleaseDifferences;
@@ -106,8 +107,19 @@ public record UpgradeCheck(Observer observer, Platform platform) {
                     TemporarySettings.describeObstacles(control, cluster, result.target());
             result = result.withNotes(forCallers(obstacles));
         }
+        Optional<List<Client>> listed = Optional.empty();
         if (healthy) {
-            result = result.and(clients());
+            try {
+                listed = Optional.of(observer.cluster().clients(observer.file().addresses()));
+                result = result.and(describe(listed.get()));
+            } catch (IOException e) {
+                result =
+                        result.withNotes(
+                                forCallers(
+                                        List.of(
+                                                "The clients cannot be listed: "
+                                                        + e.getMessage())));
+            }
         }
         AccessLog accessLog = healthy ? accessLog() : AccessLog.NONE;
         result = result.withNotes(accessLog.notes());
@@ -116,7 +128,11 @@ public record UpgradeCheck(Observer observer, Platform platform) {
         targets.addAll(result.releases());
         result = result.and(secondJob(result, accepted, targets));
         if (healthy) {
-            ImpactCheck impact = new ImpactCheck(observer.cluster().usage(), cluster, accepted);
+            TargetCheck needs = readTargets(cluster, result, targets, accepted);
+            result = result.and(needs.run(listed, store.items().keySet()));
+            ImpactCheck impact =
+                    new ImpactCheck(
+                            observer.cluster().usage(), cluster, accepted, needs.hasAdapter());
             List<Client> clients = result.clients();
             List<InstanceRecord> live = inventory.stream().flatMap(Inventory::instances).toList();
             result = result.and(impact.run(targets, store.items(), clients, live, accessLog));
@@ -197,19 +213,25 @@ public record UpgradeCheck(Observer observer, Platform platform) {
         }
     }
 
-    private CheckResult clients() {
-        try {
-            List<Client> clients = observer.cluster().clients(observer.file().addresses());
-            List<String> notes =
-                    Client.describe(clients).stream().map("Clients: "::concat).toList();
-            return new CheckResult(List.of(), notes, clients, List.of(), false, Map.of());
-        } catch (IOException e) {
-            return CheckResult.ofNotes(
-                    List.of(
-                            CheckResult.CALLERS
-                                    + "The clients cannot be listed: "
-                                    + e.getMessage()));
+    private static CheckResult describe(List<Client> clients) {
+        List<String> notes = Client.describe(clients).stream().map("Clients: "::concat).toList();
+        return new CheckResult(List.of(), notes, clients, List.of(), false, Map.of());
+    }
+
+    /** The last of the releases is the target of the second job, if that is known. */
+    private TargetCheck readTargets(
+            ClusterState cluster, CheckResult known, List<String> releases, Set<String> accepted)
+            throws InterruptedException {
+        TargetCheck check = new TargetCheck(platform.inspector(), known, accepted);
+        Optional<MemberVersion> from = cluster.oldestRelease();
+        if (from.isPresent() && !known.releases().isEmpty()) {
+            check.add(from.get(), known.target(), observer.file().plugins(), "plugins");
+            String last = releases.get(releases.size() - 1);
+            if (!last.equals(known.target())) {
+                check.add(from.get(), last, observer.file().thenPlugins(), "then-plugins");
+            }
         }
+        return check;
     }
 
     private static List<String> parameterCheckNote(Inventory inventory) {

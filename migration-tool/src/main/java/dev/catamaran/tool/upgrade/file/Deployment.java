@@ -14,4 +14,12 @@ public sealed interface Deployment permits Hosts, EngineDeployment, Kubernetes {
 
     /** The same with another archive or image as its target. */
     Deployment withTarget(String target);
+
+    /** The archive or image of its target. */
+    String target();
+
+    /** The same with another target, which gets these plugins. */
+    default Deployment withPlugins(TargetPlugins plugins) {
+        return withTarget(plugins.release());
+    }
 }

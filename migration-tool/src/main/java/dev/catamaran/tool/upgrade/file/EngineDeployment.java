@@ -17,4 +17,14 @@ public sealed interface EngineDeployment extends Deployment permits Compose, Doc
     default Set<CommandName> idleCommands() {
         return Set.of(CommandName.PREPARE_RETURN, CommandName.HAND_BACK);
     }
+
+    @Override
+    default String target() {
+        return nacos2Image();
+    }
+
+    @Override
+    default Deployment withPlugins(TargetPlugins plugins) {
+        return withTarget(plugins.image());
+    }
 }

@@ -79,4 +79,9 @@ public record Hosts(
     public Deployment withTarget(String target) {
         return new Hosts(target, sshConfig, machines, inPlace);
     }
+
+    @Override
+    public String target() {
+        return nacos2Archive;
+    }
 }

@@ -30,7 +30,8 @@ public record Kubernetes(
         String image,
         String nacos2Image,
         Map<String, String> podLabels,
-        Map<String, String> podAnnotations)
+        Map<String, String> podAnnotations,
+        TargetPlugins plugins)
         implements Deployment {
 
     /** A name in Kubernetes. It becomes a part of URLs and of kubectl's arguments. */
@@ -80,7 +81,8 @@ public record Kubernetes(
                         metadata(
                                 keys.get("pod-labels"),
                                 "([A-Za-z0-9]([\\w.-]{0,61}[A-Za-z0-9])?)?"),
-                        metadata(keys.get("pod-annotations"), "(?s).*"));
+                        metadata(keys.get("pod-annotations"), "(?s).*"),
+                        TargetPlugins.NONE);
         for (Node node : nodes) {
             if (!node.address().matches(read.workload + "-\\d+\\.[\\w.-]+:\\d+")
                     || !domain(node.address()).equals(domain(nodes.get(0).address()))) {
@@ -141,6 +143,16 @@ public record Kubernetes(
 
     @Override
     public Deployment withTarget(String target) {
+        return withPlugins(new TargetPlugins(target, List.of()));
+    }
+
+    @Override
+    public String target() {
+        return nacos2Image;
+    }
+
+    @Override
+    public Deployment withPlugins(TargetPlugins added) {
         return new Kubernetes(
                 context,
                 namespace,
@@ -151,8 +163,9 @@ public record Kubernetes(
                 storageSize,
                 dir,
                 image,
-                target,
+                added.release(),
                 podLabels,
-                podAnnotations);
+                podAnnotations,
+                added);
     }
 }

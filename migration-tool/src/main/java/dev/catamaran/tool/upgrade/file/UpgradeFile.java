@@ -20,6 +20,7 @@ import java.util.regex.Pattern;
  *     returns
  * @param then the archive or image of a Nacos 3.x to which a second job rolls on
  * @param rateLimit the most calls per second to one server
+ * @param plugins for the target, and {@code thenPlugins} for that of the second job
  */
 public record UpgradeFile(
         List<Node> nodes,
@@ -35,7 +36,9 @@ public record UpgradeFile(
         boolean packetFilter,
         boolean delayWrites,
         Optional<String> then,
-        int rateLimit) {
+        int rateLimit,
+        TargetPlugins plugins,
+        TargetPlugins thenPlugins) {
     public static final int DEFAULT_RATE_LIMIT = 500;
 
     /** {@code ${name}} is left alone, because a shell on the node may be meant to expand it. */
@@ -96,7 +99,9 @@ public record UpgradeFile(
                 false,
                 false,
                 Optional.empty(),
-                DEFAULT_RATE_LIMIT);
+                DEFAULT_RATE_LIMIT,
+                TargetPlugins.NONE,
+                TargetPlugins.NONE);
     }
 
     /** Whether the servers serve configuration, which the driver then probes too. */
@@ -176,12 +181,14 @@ public record UpgradeFile(
                                 allowedMissing,
                                 commands,
                                 undoesHarm,
-                                deployment.map(one -> one.withTarget(target)),
+                                deployment.map(one -> one.withPlugins(thenPlugins)),
                                 Way.ROLLING,
                                 List.of(),
                                 packetFilter,
                                 delayWrites,
                                 Optional.empty(),
-                                rateLimit));
+                                rateLimit,
+                                thenPlugins,
+                                TargetPlugins.NONE));
     }
 }

@@ -35,6 +35,8 @@ public final class UpgradeFileReader {
                     "way",
                     "via",
                     "then",
+                    "plugins",
+                    "then-plugins",
                     "rate-limit",
                     "companion",
                     "context-path",
@@ -112,6 +114,9 @@ public final class UpgradeFileReader {
         if (hooks != null) {
             commands.putAll(commands(hooks, CommandName::isHook, nodes, companion));
         }
+        Optional<String> then = then(keys.get("then"), way, deployment);
+        TargetPlugins plugins =
+                TargetPlugins.read(deployment.map(Deployment::target), keys.get("plugins"));
         return new UpgradeFile(
                 nodes,
                 companion,
@@ -120,13 +125,15 @@ public final class UpgradeFileReader {
                 allowedMissing(keys.get("allow-missing")),
                 commands,
                 choice(keys.get("on-harm"), "stop", "undo").equals("undo"),
-                deployment,
+                deployment.map(one -> one.withPlugins(plugins)),
                 way,
                 via(keys.get("via"), deployment),
                 filterSwitch(keys.get("packet-filter"), deployment),
                 filterSwitch(keys.get("delay-writes"), deployment),
-                then(keys.get("then"), way, deployment),
-                rateLimit(keys.get("rate-limit")));
+                then,
+                rateLimit(keys.get("rate-limit")),
+                plugins,
+                TargetPlugins.read(then, keys.get("then-plugins")));
     }
 
     /** Below 100, the watcher could not read its sample in time, and would report harm. */

@@ -12,6 +12,7 @@ import dev.catamaran.tool.upgrade.plan.Finding;
 import dev.catamaran.tool.upgrade.plan.NodeState;
 import dev.catamaran.tool.upgrade.plan.Software;
 import dev.catamaran.tool.upgrade.platform.NodeSettings;
+import dev.catamaran.tool.upgrade.platform.PluginJars;
 import dev.catamaran.tool.upgrade.process.CommandProcess.Output;
 import dev.catamaran.tool.upgrade.process.Ssh;
 import java.io.IOException;
@@ -39,6 +40,7 @@ import tools.jackson.databind.json.JsonMapper;
 record HostsCheck(
         List<RemoteHost> nodes,
         Path archive,
+        PluginJars plugins,
         List<Path> via,
         boolean hasLogin,
         Set<String> accepted,
@@ -149,7 +151,7 @@ record HostsCheck(
                             ? HostFindings.ofAccess(node.host(), facts, runsOldRelease)
                             : List.of(unreachable(address, node.host().ssh(), output)));
             if (findings.isEmpty() && !releases.isEmpty()) {
-                node.install(facts, archive, log);
+                node.install(facts, archive, plugins, log);
                 for (Map.Entry<String, Path> hop : hops.entrySet()) {
                     node.installHop(facts, hop.getKey(), hop.getValue(), log);
                 }
@@ -167,7 +169,7 @@ record HostsCheck(
                 if (settings.get().findings().isEmpty()) {
                     HostFindings.ofStore(node.host(), facts, derby).ifPresent(findings::add);
                 }
-                if (!derby) {
+                if (!derby && settings.get().extensions().database().isEmpty()) {
                     database = checkDatabase(node, facts, releases.get(releases.size() - 1));
                 }
             }

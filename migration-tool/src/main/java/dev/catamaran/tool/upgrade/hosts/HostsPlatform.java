@@ -14,9 +14,11 @@ import dev.catamaran.tool.upgrade.node.Replay;
 import dev.catamaran.tool.upgrade.node.StartupProgress;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
+import dev.catamaran.tool.upgrade.plan.Finding;
 import dev.catamaran.tool.upgrade.platform.Cleanup;
 import dev.catamaran.tool.upgrade.platform.DataChange;
 import dev.catamaran.tool.upgrade.platform.PlatformContext;
+import dev.catamaran.tool.upgrade.platform.PluginJars;
 import dev.catamaran.tool.upgrade.platform.Request;
 import dev.catamaran.tool.upgrade.platform.ServerControl;
 import dev.catamaran.tool.upgrade.platform.ServerRole;
@@ -33,6 +35,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -138,8 +141,18 @@ public final class HostsPlatform implements ServerControl {
     }
 
     @Override
-    public String targetSchema() throws IOException {
-        return Nacos2Archive.schema(archive());
+    public String schemaIn(String artifact, String database) throws IOException {
+        return Nacos2Archive.schema(context.directory().resolve(artifact), database);
+    }
+
+    @Override
+    public List<String> pluginsIn(String artifact) throws IOException {
+        return Nacos2Archive.plugins(context.directory().resolve(artifact));
+    }
+
+    @Override
+    public Map<String, Set<String>> databaseColumns() throws IOException, InterruptedException {
+        return SchemaAnswer.columns(at(file.addresses().get(0)).ask("schema", "columns", "--json"));
     }
 
     @Override
@@ -283,8 +296,20 @@ public final class HostsPlatform implements ServerControl {
     public CheckResult check(ClusterState cluster, int instances, Set<String> accepted)
             throws IOException, InterruptedException {
 
+        List<Finding> badJars = PluginJars.check(context.directory(), file);
+        if (!badJars.isEmpty()) {
+            return CheckResult.of(badJars);
+        }
+        PluginJars plugins = new PluginJars(context.directory(), file.plugins());
         List<Path> via = file.via().stream().map(context.directory()::resolve).toList();
-        return new HostsCheck(nodes(), archive(), via, context.hasLogin(), accepted, context.log())
+        return new HostsCheck(
+                        nodes(),
+                        archive(),
+                        plugins,
+                        via,
+                        context.hasLogin(),
+                        accepted,
+                        context.log())
                 .run(cluster, instances);
     }
 

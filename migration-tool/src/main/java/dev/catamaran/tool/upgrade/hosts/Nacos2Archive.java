@@ -2,6 +2,7 @@ package dev.catamaran.tool.upgrade.hosts;
 
 import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.registry.settings.SavedText;
+import dev.catamaran.tool.companion.Plugins;
 import dev.catamaran.tool.explain.logs.TarReader;
 import dev.catamaran.tool.home.ServerJar;
 import dev.catamaran.tool.release.UpgradePolicy;
@@ -13,6 +14,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.zip.GZIPInputStream;
@@ -72,15 +74,29 @@ final class Nacos2Archive {
     }
 
     /** The text of its schema file; empty if it has none. */
-    static String schema(Path archive) throws IOException {
+    static String schema(Path archive, String database) throws IOException {
         try (InputStream in = new GZIPInputStream(Files.newInputStream(archive), 1 << 16)) {
             TarReader tar = new TarReader(in);
             for (Optional<String> name = tar.next(); name.isPresent(); name = tar.next()) {
-                if (name.get().endsWith("/" + SchemaAddition.FILE)) {
+                if (name.get().endsWith("/" + SchemaAddition.file(database))) {
                     return SavedText.decode(tar.readNBytes(1 << 20));
                 }
             }
             return "";
         }
+    }
+
+    /** The jars in its folder {@code plugins}. */
+    static List<String> plugins(Path archive) throws IOException {
+        List<String> jars = new ArrayList<>();
+        try (InputStream in = new GZIPInputStream(Files.newInputStream(archive), 1 << 16)) {
+            TarReader tar = new TarReader(in);
+            for (Optional<String> name = tar.next(); name.isPresent(); name = tar.next()) {
+                name.map(path -> path.replaceFirst("^[^/]+/", ""))
+                        .filter(Plugins::isLoaded)
+                        .ifPresent(jars::add);
+            }
+        }
+        return jars;
     }
 }

@@ -5,6 +5,7 @@ import dev.catamaran.tool.upgrade.file.Hosts;
 import dev.catamaran.tool.upgrade.file.Hosts.Host;
 import dev.catamaran.tool.upgrade.file.Node;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
+import dev.catamaran.tool.upgrade.platform.PluginJars;
 import dev.catamaran.tool.upgrade.process.CommandProcess.Input;
 import dev.catamaran.tool.upgrade.process.CommandProcess.Output;
 import dev.catamaran.tool.upgrade.process.ProgramRunner;
@@ -92,7 +93,7 @@ record RemoteHost(ProgramRunner programs, Ssh ssh, UpgradeFile file, Host host) 
     }
 
     /** Copies what the node lacks, and leaves alone what a server there uses. */
-    void install(Facts facts, Path nacos2Archive, Consumer<String> log)
+    void install(Facts facts, Path nacos2Archive, PluginJars plugins, Consumer<String> log)
             throws IOException, InterruptedException {
         if (HostFindings.copiesJava(host) && facts.number("java") < HostFindings.LEAST_JAVA) {
             Bundle java = Bundle.ofJava();
@@ -103,10 +104,14 @@ record RemoteHost(ProgramRunner programs, Ssh ssh, UpgradeFile file, Host host) 
             installCatamaran(facts, log);
         }
         String stamp = stamp(nacos2Archive);
-        if (!stamp.equals(facts.text("stamp-nacos2"))
+        String withPlugins = stamp + plugins.stamp();
+        if (!withPlugins.equals(facts.text("stamp-nacos2"))
                 && !facts.is("nacos2-data")
                 && !companionRuns) {
             copy("nacos", stamp, out -> Files.copy(nacos2Archive, out), log, host.nacos2());
+            if (!plugins.files().isEmpty()) {
+                copy("plugins", withPlugins, plugins::writeArchive, log, host.nacos2());
+            }
         }
     }
 

@@ -92,7 +92,12 @@ public final class CallerImpact {
                         .flatMap(
                                 to ->
                                         running.stream()
-                                                .map(from -> new GeneratedDifferences(from, to)))
+                                                .map(
+                                                        from ->
+                                                                new GeneratedDifferences(
+                                                                        from,
+                                                                        to,
+                                                                        usage.hasAdapter())))
                         .toList();
         CheckResult result = CheckResult.NOTHING;
         List<String> unseen = new ArrayList<>();

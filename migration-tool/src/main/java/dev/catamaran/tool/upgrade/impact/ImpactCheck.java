@@ -15,7 +15,8 @@ import java.util.Map;
 import java.util.Set;
 
 /** Completes the evidence for {@link CallerImpact}, and says which part could not be read. */
-public record ImpactCheck(UsageClient servers, ClusterState cluster, Set<String> accepted) {
+public record ImpactCheck(
+        UsageClient servers, ClusterState cluster, Set<String> accepted, boolean hasAdapter) {
     /** Each address costs one call, which the server passes to all its peers. */
     private static final int MAX_CLIENTS = 500;
 
@@ -71,7 +72,8 @@ public record ImpactCheck(UsageClient servers, ClusterState cluster, Set<String>
                         instances,
                         clients,
                         counted,
-                        missesCallers);
+                        missesCallers,
+                        hasAdapter);
         return CallerImpact.assess(running, targets, usage, accepted).withNotes(gaps);
     }
 }

@@ -3,6 +3,7 @@ package dev.catamaran.tool.upgrade.impact;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
+import dev.catamaran.tool.companion.Plugins;
 import dev.catamaran.tool.live.nacos.replay.PublicRoutes;
 import dev.catamaran.tool.release.GeneratedDifferences;
 import dev.catamaran.tool.release.ReleaseDifferences;
@@ -36,11 +37,15 @@ record RouteImpact(String from, String to, Usage usage) {
             if (isRemoved(route) && blocks(route, calls)) {
                 String evidence = describe("does not serve", route, calls);
                 String remedy =
-                        PublicRoutes.replacement(route, to)
-                                .map("have these callers use "::concat)
-                                .orElse(
-                                        "stop these calls, or give the target the plugin that"
-                                                + " serves them");
+                        needsAdapter(route)
+                                ? "give the target the plugin "
+                                        + Plugins.LEGACY_ADAPTER
+                                        + ", or move these callers to the v3 API"
+                                : PublicRoutes.replacement(route, to)
+                                        .map("have these callers use "::concat)
+                                        .orElse(
+                                                "stop these calls, or give the target the plugin"
+                                                        + " that serves them");
                 findings.add(CallerImpact.finding(REMOVED, evidence, remedy, calls));
             }
         }
@@ -79,7 +84,8 @@ record RouteImpact(String from, String to, Usage usage) {
 
     /** No log shows which fields a caller reads, so a changed field is only a note. */
     private Optional<String> changedFields(String route, List<LoggedCall> calls) {
-        List<String> fields = new GeneratedDifferences(from, to).changedFields(route);
+        List<String> fields =
+                new GeneratedDifferences(from, to, usage.hasAdapter()).changedFields(route);
         List<LoggedCall> readers =
                 calls.stream().filter(call -> !call.userAgent().matches(TOLERANT_AGENTS)).toList();
         String change =
@@ -110,7 +116,8 @@ record RouteImpact(String from, String to, Usage usage) {
 
     /** The gate compares the route for Prometheus after each replacement. */
     private boolean isUnknown(String route) {
-        return new GeneratedDifferences(from, to).route(route) == GeneratedDifferences.Route.UNKNOWN
+        return new GeneratedDifferences(from, to, usage.hasAdapter()).route(route)
+                        == GeneratedDifferences.Route.UNKNOWN
                 && !isRemoved(route)
                 && !route.equals("GET /actuator/prometheus");
     }
@@ -122,16 +129,27 @@ record RouteImpact(String from, String to, Usage usage) {
                 && !PublicRoutes.isForPeers(route);
     }
 
+    private boolean needsAdapter(String route) {
+        return !isRemoved(route, true) && !PublicRoutes.isHealthCheck(route);
+    }
+
     private int access(String route, String release) {
         return ACCESS.indexOf(ReleaseDifferences.answer(ReleaseDifferences.ROUTE + route, release));
     }
 
     private boolean isRemoved(String route) {
+        return isRemoved(route, usage.hasAdapter());
+    }
+
+    private boolean isRemoved(String route, boolean hasAdapter) {
         // a release can also keep the mapping of a route that always fails
-        return ReleaseDifferences.isRemoved(ReleaseDifferences.ROUTE + route, from, to)
-                || (!to.equals(ReleaseDifferences.MEMBER)
-                        && new GeneratedDifferences(from, to).route(route)
-                                == GeneratedDifferences.Route.REMOVED);
+        boolean fails = ReleaseDifferences.isRemoved(ReleaseDifferences.ROUTE + route, from, to);
+        if (to.equals(ReleaseDifferences.MEMBER)) {
+            return fails;
+        }
+        GeneratedDifferences mapped = new GeneratedDifferences(from, to, hasAdapter);
+        return (fails && !mapped.isRestored(route))
+                || mapped.route(route) == GeneratedDifferences.Route.REMOVED;
     }
 
     private boolean blocks(String route, List<LoggedCall> calls) {

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
  * @param authEnabled whether the servers enforce permissions
  * @param counted the calls that the servers have counted, if an access log is lacking
  * @param missesCallers whether an access log is lacking
+ * @param hasAdapter whether the target gets the plugin that serves the v1 and v2 routes on 3.2
  */
 public record Usage(
         Map<ContentKey, String> content,
@@ -27,14 +28,23 @@ public record Usage(
         List<InstanceRecord> instances,
         List<Client> clients,
         List<LoggedCall> counted,
-        boolean missesCallers) {
+        boolean missesCallers,
+        boolean hasAdapter) {
     /** A client that listens to a config, with the namespace as the client spells it. */
     public record Listener(Client client, ConfigKey config) {}
 
     Usage withCalls(Predicate<LoggedCall> kept) {
         List<LoggedCall> some = calls.stream().filter(kept).toList();
         return new Usage(
-                content, some, listeners, authEnabled, instances, clients, counted, missesCallers);
+                content,
+                some,
+                listeners,
+                authEnabled,
+                instances,
+                clients,
+                counted,
+                missesCallers,
+                hasAdapter);
     }
 
     /** The identifying fields of each stored row of this type. */

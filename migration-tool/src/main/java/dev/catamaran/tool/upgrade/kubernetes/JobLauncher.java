@@ -9,6 +9,7 @@ import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.StepFailedException.Refused;
 import dev.catamaran.tool.upgrade.Ticker;
 import dev.catamaran.tool.upgrade.file.Kubernetes;
+import dev.catamaran.tool.upgrade.file.TargetPlugins;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import java.io.BufferedReader;
@@ -180,6 +181,14 @@ public final class JobLauncher {
                     "driver-pod",
                     "with pod-labels, the driver's pods would be taken for servers",
                     "leave out the labels that the workload and its Services select, in " + source);
+        }
+        for (TargetPlugins plugins : List.of(file.plugins(), file.thenPlugins())) {
+            Path directory = source.toAbsolutePath().resolveSibling(".").normalize();
+            List<Finding> faults =
+                    new PluginVolume(target.workload(), plugins).upload(kubectl, directory);
+            if (!faults.isEmpty()) {
+                throw StepFailedException.of("the driver cannot start", faults);
+            }
         }
         List<String> services = own.stream().map(Json::name).toList();
         boolean filters = file.packetFilter() && kubectl.mayAddEphemeralContainers();

@@ -87,11 +87,15 @@ final class KubernetesCheck {
         if (isLive && !oldPods.isEmpty()) {
             next.keepImageAndData(oldPods.get(0));
         }
-        if (ContainerSettings.havePlugins(settings.values())) {
+        if (ContainerSettings.havePlugins(settings.values(), workload.mountPaths())) {
             next.readPlugins();
         }
         Optional<ReleaseImages> images = next.images(oldPods);
         List<String> mounts = workload.mountPaths();
+        settings.forEach(
+                (address, read) ->
+                        read.mountedPlugins(address, next.pluginsOfTargetImage(), mounts, accepted)
+                                .ifPresent(findings::add));
         settings.replaceAll((address, read) -> read.withPlugins(next.plugins(), mounts));
         if (isLive) {
             next.keepVariables(variables);
@@ -141,7 +145,7 @@ final class KubernetesCheck {
                 saved.mountedFilesNote(workload.mountPaths()).ifPresent(notes::add);
                 workspace.saved().save(Kubernetes.pod(node.getKey()), saved);
             }
-            if (!judged.embedded()) {
+            if (judged.usesMysql()) {
                 judged = judged.and(database(old.get(0), version));
             }
         }

@@ -8,6 +8,7 @@ import dev.catamaran.tool.upgrade.callers.AccessLog;
 import dev.catamaran.tool.upgrade.container.ContainerSettings;
 import dev.catamaran.tool.upgrade.container.NewFile;
 import dev.catamaran.tool.upgrade.file.Kubernetes;
+import dev.catamaran.tool.upgrade.file.TargetPlugins;
 import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import dev.catamaran.tool.upgrade.platform.Resources;
@@ -82,7 +83,8 @@ public record KubernetesInit(
                         image,
                         nacos2Image,
                         Map.of(),
-                        Map.of());
+                        Map.of(),
+                        TargetPlugins.NONE);
         String first = name + "-0";
         if (workload.nacos().has("envFrom") || workload.nacos().findValue("valueFrom") != null) {
             String environ = kubectl.exec(target, first, Workload.PRINT_VARIABLES);

@@ -28,6 +28,7 @@ import dev.catamaran.tool.upgrade.settings.ScriptedSettings;
 import dev.catamaran.tool.upgrade.settings.SettingsControl;
 import dev.catamaran.tool.upgrade.traffic.AccessLogScript;
 import dev.catamaran.tool.upgrade.traffic.Bash;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
@@ -523,8 +524,25 @@ public final class KubernetesPlatform implements ServerControl {
     }
 
     @Override
-    public String targetSchema() throws IOException, InterruptedException {
-        List<String> images = List.of(target.nacos2Image());
-        return probe(images, probe -> api().shell(probe.name(), "nacos-0").nacosSchema());
+    public String schemaIn(String image, String database) throws IOException, InterruptedException {
+        return probe(
+                List.of(image),
+                probe -> api().shell(probe.name(), "nacos-0").nacosSchema(database));
+    }
+
+    @Override
+    public List<String> pluginsIn(String image) throws IOException, InterruptedException {
+        return probe(List.of(image), probe -> api().shell(probe.name(), "nacos-0").nacosPlugins());
+    }
+
+    @Override
+    public Map<String, Set<String>> databaseColumns() throws IOException, InterruptedException {
+        String address = file.addresses().get(0);
+        ByteArrayOutputStream driver = new ByteArrayOutputStream();
+        api().shell(Kubernetes.pod(address), target.container())
+                .copyJdbcDriver(parts().settings().process(), driver);
+        List<String> command =
+                KubernetesCheck.schemaVerb(workspace, address, "columns", "--json", "--driver=-");
+        return SchemaAnswer.columns(context.programs().ask(command, driver::writeTo));
     }
 }

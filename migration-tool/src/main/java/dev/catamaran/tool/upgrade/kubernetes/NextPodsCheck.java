@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -79,7 +80,16 @@ final class NextPodsCheck {
     }
 
     List<List<String>> plugins() {
-        return List.copyOf(plugins.values());
+        Map<String, List<String>> all = new TreeMap<>(plugins);
+        all.computeIfPresent(
+                target.nacos2Image(),
+                (image, own) ->
+                        Stream.concat(own.stream(), target.plugins().paths().stream()).toList());
+        return List.copyOf(all.values());
+    }
+
+    List<String> pluginsOfTargetImage() {
+        return plugins.getOrDefault(target.nacos2Image(), List.of());
     }
 
     CheckResult result() {

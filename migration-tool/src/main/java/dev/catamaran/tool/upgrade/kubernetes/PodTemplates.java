@@ -213,6 +213,7 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
     private WithSecret nacos(ContainerSettings settings, String image, String secretName) {
         ObjectNode template = base();
         ObjectNode nacos = nacos(template).put("image", image);
+        new PluginVolume(workload.name(), target.plugins()).addTo(template, nacos);
         if (!nacos.has("readinessProbe")) {
             nacos.set("readinessProbe", portProbe());
         }
@@ -255,6 +256,7 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
         Json.remove(nacos, "volumeMounts", mount -> MountPoints.isWritten(mountPath(mount)));
         addVolumes(template, nacos);
         nacos.set("resources", helperResources("512Mi"));
+        new PluginVolume(workload.name(), target.plugins()).addTo(template, nacos);
         Map<String, String> secret = overlay(nacos, name, variables, settings);
         template.withArray("/spec/containers").add(nacos);
         WorkloadEdits.useLocalImages(template);

@@ -83,8 +83,12 @@ record Workload(JsonNode json, String container) {
         return kind() == Kind.DEPLOYMENT ? "strategy" : "updateStrategy";
     }
 
+    /** Leaves out the plugins of an earlier upgrade, which the next release does not keep. */
     List<String> mountPaths() {
-        return Json.list(nacos(), "/volumeMounts").stream().map(Workload::mountPath).toList();
+        return Json.list(nacos(), "/volumeMounts").stream()
+                .filter(mount -> !Json.text(mount, "/name").equals(PluginVolume.NAME))
+                .map(Workload::mountPath)
+                .toList();
     }
 
     /** Missing for a volume of {@code volumeClaimTemplates}. */

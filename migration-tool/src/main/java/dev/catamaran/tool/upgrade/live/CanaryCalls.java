@@ -13,7 +13,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /** The calls for one canary at one server. */
-record CanaryCalls(LiveServer server, ServerKind kind, Canary canary) {
+record CanaryCalls(LiveServer server, ServerKind kind, InstanceWriter writer, Canary canary) {
 
     private static final String VALUE = "value";
 
@@ -24,7 +24,7 @@ record CanaryCalls(LiveServer server, ServerKind kind, Canary canary) {
         if (canary.kind() == Canary.Kind.CONFIG) {
             server.once(config().publication(value)).requireTrue();
         } else {
-            instances().register(instance(value));
+            writer.write(Instances::registration, instance(value));
         }
     }
 
@@ -47,7 +47,7 @@ record CanaryCalls(LiveServer server, ServerKind kind, Canary canary) {
         boolean present = read().isPresent();
         if (canary.kind() != Canary.Kind.CONFIG) {
             if (present) {
-                instances().deregister(instance(""));
+                writer.write(Instances::removal, instance(""));
             }
             // refused if it is gone, or not yet seen as empty; Nacos removes empty ones by itself
             instances().removeIfEmpty(service(canary));

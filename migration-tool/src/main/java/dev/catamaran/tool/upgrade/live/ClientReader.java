@@ -52,19 +52,21 @@ final class ClientReader {
         for (NodeReader node : nodes) {
             ServerApi api = new ServerApi(node.server()::once, node.kind());
             api.connections().forEach(one -> clients.add(Client.of(one.ip(), one.agent(), true)));
-            if (kind.generation() == Generation.V2X) {
+            if (kind.generation() == Generation.V2X || kind.isV3()) {
                 unnamed.addAll(api.heartbeatAddresses());
             }
         }
         Set<String> withGrpc = clients.stream().map(Client::address).collect(Collectors.toSet());
         for (NodeReader node : nodes) {
-            if (!node.kind().isV3()) {
-                Parallel.map(services, PARALLEL, new Catalog(node.server()::once)::subscribers)
-                        .stream()
-                        .flatMap(List::stream)
-                        .filter(one -> !clients.contains(Client.of(one.ip(), one.agent(), true)))
-                        .forEach(one -> clients.add(Client.of(one.ip(), one.agent(), false)));
-            }
+
+            Parallel.map(
+                            services,
+                            PARALLEL,
+                            new Catalog(node.server()::once, node.kind())::subscribers)
+                    .stream()
+                    .flatMap(List::stream)
+                    .filter(one -> !clients.contains(Client.of(one.ip(), one.agent(), true)))
+                    .forEach(one -> clients.add(Client.of(one.ip(), one.agent(), false)));
         }
         String version = new ServerApi(nodes.get(0).anonymous()::probe).state().version();
         if (NacosReleases.hidesRegistrationProtocol(version)) {
@@ -76,7 +78,7 @@ final class ClientReader {
                     .filter(ip -> !withGrpc.contains(ip))
                     .forEach(unnamed::add);
         }
-        if (kind.generation() == Generation.V1X || kind.generation() == Generation.V2X) {
+        if (kind.generation() != Generation.CATAMARAN) {
             listeners(nodes.get(0).server(), kind).stream()
                     .filter(ip -> !withGrpc.contains(ip))
                     .forEach(unnamed::add);
@@ -98,7 +100,7 @@ final class ClientReader {
             pages.next().forEach(row -> configs.add(row.key()));
         }
         List<ConfigKey> sample = configs.stream().limit(MAX_CONFIGS).toList();
-        return Parallel.map(sample, PARALLEL, new Catalog(server::once)::listeners).stream()
+        return Parallel.map(sample, PARALLEL, new Catalog(server::once, kind)::listeners).stream()
                 .flatMap(Set::stream)
                 .toList();
     }

@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Probes how one server treats its clients. It leaves only a config canary behind. */
 record FingerprintReader(
-        LiveServer anonymous, LiveServer server, ServerKind kind, boolean isMember) {
+        LiveServer anonymous, LiveServer server, ServerKind kind, NodeReader node) {
 
     static final ServiceKey SERVICE = ServiceKey.of("", Canary.GROUP, "fingerprint");
 
@@ -47,7 +47,7 @@ record FingerprintReader(
         Map<String, String> switches = new ServerApi(server::once, kind).switches();
         // Nacos 2.1 without its 1.x store shows the defaults, whatever the switches are;
         // a member gives the same version, but shows them
-        if (!isMember && new ServerApi(server::once, kind).hidesSwitches()) {
+        if (!node.isMember() && new ServerApi(server::once, kind).hidesSwitches()) {
             switches.clear();
         }
         switches.keySet().retainAll(SWITCHES);
@@ -57,9 +57,14 @@ record FingerprintReader(
         InstanceRecord plain = instance(Map.of());
         InstanceRecord large = instance(Map.of("k", "v".repeat(METADATA_CHARS)));
         probes.put(Fingerprint.ANONYMOUS + "list", access(calls.listing(plain.service())));
-        probes.put(Fingerprint.ANONYMOUS + "registration", access(calls.registration(plain)));
-        probes.put("long-metadata", outcome(server.once(calls.registration(large))));
-        server.once(calls.removal(plain));
+        probes.put(
+                Fingerprint.ANONYMOUS + "registration",
+                access(
+                        new InstanceWriter(node, at -> at.anonymous()::probe)
+                                .send(Instances::registration, plain)));
+        InstanceWriter writer = InstanceWriter.asAdmin(node);
+        probes.put("long-metadata", outcome(writer.send(Instances::registration, large)));
+        writer.send(Instances::removal, plain);
         if (withConfigs) {
             probes.put(
                     Fingerprint.ANONYMOUS + "config-read", access(config("fingerprint").reading()));
@@ -77,7 +82,10 @@ record FingerprintReader(
     }
 
     private String access(ServerCall call) throws IOException {
-        ServerReply reply = anonymous.probe(call);
+        return access(anonymous.probe(call));
+    }
+
+    private static String access(ServerReply reply) throws IOException {
         if (reply.status() == 503) {
             throw reply.unexpected();
         }

@@ -97,7 +97,8 @@ public final class HttpCluster implements ClusterClient, AutoCloseable {
         server.limitRate(callsPerSecond);
         LiveServer anonymous = new LiveServer(url, Credentials.NONE, PATIENCE);
         AdminClient admin = new AdminClient(server, adminToken);
-        return new NodeReader(address, anonymous, server, admin, new AtomicReference<>());
+        return new NodeReader(
+                address, anonymous, server, admin, new AtomicReference<>(), this::reader);
     }
 
     /** Every failure names its server. */
@@ -276,8 +277,7 @@ public final class HttpCluster implements ClusterClient, AutoCloseable {
             throws IOException, InterruptedException {
         NodeReader node = reader(address);
         try {
-            return new FingerprintReader(
-                            node.anonymous(), node.server(), node.kind(), node.isMember())
+            return new FingerprintReader(node.anonymous(), node.server(), node.kind(), node)
                     .read(withConfigs);
         } catch (IOException e) {
             throw new IOException(address + ": " + e.getMessage(), e);

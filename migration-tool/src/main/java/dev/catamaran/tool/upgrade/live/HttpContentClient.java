@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade.live;
 
+import dev.catamaran.tool.config.ConfigBackup;
 import dev.catamaran.tool.live.Credentials;
 import dev.catamaran.tool.live.Parallel;
 import dev.catamaran.tool.live.RefusedException;
@@ -10,10 +11,12 @@ import dev.catamaran.tool.live.nacos.LiveServer;
 import dev.catamaran.tool.model.config.ConfigKey;
 import dev.catamaran.tool.model.config.ContentKey;
 import dev.catamaran.tool.model.config.Release;
+import dev.catamaran.tool.records.ExportHeader;
 import dev.catamaran.tool.upgrade.Canary;
 import dev.catamaran.tool.upgrade.ContentClient;
 import dev.catamaran.tool.upgrade.plan.Content;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -126,5 +129,10 @@ record HttpContentClient(Function<String, NodeReader> nodes) implements ContentC
     public List<String> repairDefaultNamespace(String address, Optional<Content> lastSeen)
             throws IOException {
         return new DefaultNamespaceRepair(configs(address), lastSeen).run();
+    }
+
+    @Override
+    public void export(String address, ExportHeader header, Path file) throws IOException {
+        ConfigBackup.write(configs(address), PARALLEL, header, file);
     }
 }

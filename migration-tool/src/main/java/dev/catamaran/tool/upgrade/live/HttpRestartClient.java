@@ -228,7 +228,7 @@ record HttpRestartClient(
     @Override
     public void edit(String address, List<InstanceRecord> instances) throws IOException {
         for (InstanceRecord instance : instances) {
-            new Instances(server(address)::once, kind(address)).edit(instance);
+            InstanceWriter.asAdmin(nodes.apply(address)).write(Instances::edit, instance);
         }
     }
 
@@ -262,7 +262,9 @@ record HttpRestartClient(
     @Override
     public Set<ConfigKey> differingConfigs(String address, Map<ConfigKey, String> md5s)
             throws IOException {
-        return new ConfigCache(server(address)::once).differing(md5s);
+        return kind(address).isAtLeast(3, 2)
+                ? ConfigCache.differingOverGrpc(server(address), md5s)
+                : new ConfigCache(server(address)::once).differing(md5s);
     }
 
     @Override

@@ -8,6 +8,7 @@ import dev.catamaran.tool.job.Step;
 import dev.catamaran.tool.records.ExportFile;
 import dev.catamaran.tool.records.ExportHeader;
 import dev.catamaran.tool.records.RecordSet;
+import dev.catamaran.tool.upgrade.ContentClient;
 import dev.catamaran.tool.upgrade.JobProgress;
 import dev.catamaran.tool.upgrade.JobProgress.StepResult;
 import dev.catamaran.tool.upgrade.JobStore;
@@ -193,5 +194,13 @@ record JournalStore(
     @Override
     public RegistryTable carried() throws IOException {
         return ExportFile.read(CommandProcess.carriedFile(folder)).records().effective();
+    }
+
+    @Override
+    public void saveConfigs(ContentClient client, String source) throws IOException {
+        client.export(
+                source,
+                ExportHeader.of(RecordSet.EMPTY, source, version),
+                folder.resolve("configs.jsonl"));
     }
 }

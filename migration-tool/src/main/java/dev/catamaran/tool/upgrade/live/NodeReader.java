@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import org.apache.hc.client5.http.ConnectTimeoutException;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -39,13 +40,15 @@ import tools.jackson.databind.JsonNode;
  *
  * @param anonymous the same server without a login, since a starting one refuses logins
  * @param known the API of the server that was last seen at this address
+ * @param peers the readers of the other nodes
  */
 record NodeReader(
         String address,
         LiveServer anonymous,
         LiveServer server,
         AdminClient admin,
-        AtomicReference<ServerKind> known) {
+        AtomicReference<ServerKind> known,
+        Function<String, NodeReader> peers) {
 
     /** The groups of Nacos 1.4, for persistent records and for embedded storage. */
     private static final List<String> GROUPS_OF_1X =
@@ -233,7 +236,7 @@ record NodeReader(
     }
 
     CanaryCalls canary(Canary canary) throws IOException {
-        return new CanaryCalls(server, kind(), canary);
+        return new CanaryCalls(server, kind(), InstanceWriter.asAdmin(this), canary);
     }
 
     ServerApi api() throws IOException {

@@ -3,6 +3,7 @@ package dev.catamaran.tool.upgrade.live;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import dev.catamaran.tool.upgrade.process.CommandProcess;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.MissingNode;
@@ -19,14 +21,7 @@ public final class SchemaAnswer {
     private SchemaAnswer() {}
 
     public static CheckResult of(String address, CommandProcess.Output output) {
-        // a login's profile may have printed something first
-        int start = ("\n" + output.out()).indexOf("\n{");
-        JsonNode json;
-        try {
-            json = JsonMapper.shared().readTree(start < 0 ? "" : output.out().substring(start));
-        } catch (JacksonException cutOff) {
-            json = MissingNode.getInstance();
-        }
+        JsonNode json = json(output);
         if (!json.has("findings")) {
             String evidence =
                     "the database cannot be checked with the node's settings: " + output.error();
@@ -58,5 +53,26 @@ public final class SchemaAnswer {
     /** The digests in an answer; none if it has none. */
     public static Set<String> digests(CommandProcess.Output output) {
         return of("", output).stores().getOrDefault("", Set.of());
+    }
+
+    /** Reads the answer of {@code schema columns --json}. */
+    public static Map<String, Set<String>> columns(CommandProcess.Output output)
+            throws IOException {
+        JsonNode tables = json(output).path("tables");
+        if (!tables.isObject()) {
+            throw new IOException(json(output).at("/lines/0").asString(output.error()));
+        }
+        return JsonMapper.shared()
+                .convertValue(tables, new TypeReference<Map<String, Set<String>>>() {});
+    }
+
+    private static JsonNode json(CommandProcess.Output output) {
+        // a login's profile may have printed something first
+        int start = ("\n" + output.out()).indexOf("\n{");
+        try {
+            return JsonMapper.shared().readTree(start < 0 ? "" : output.out().substring(start));
+        } catch (JacksonException cutOff) {
+            return MissingNode.getInstance();
+        }
     }
 }

@@ -3,6 +3,7 @@ package dev.catamaran.tool.upgrade.node;
 import dev.catamaran.registry.settings.NacosProperties;
 import dev.catamaran.tool.companion.InheritedEnvironment;
 import dev.catamaran.tool.companion.Nacos3Settings;
+import dev.catamaran.tool.companion.Plugins;
 import dev.catamaran.tool.companion.SuccessorSettings;
 import dev.catamaran.tool.live.ServerAddress;
 import dev.catamaran.tool.model.Member;
@@ -17,10 +18,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** A temporary copy of a Nacos 2.x distribution, in a folder that only its owner can read. */
@@ -101,7 +104,16 @@ final class ScratchCopy implements AutoCloseable {
 
         Optional<InheritedEnvironment> inPlace = InheritedEnvironment.read(home, environment);
         if (inPlace.isPresent()) {
+            Set<Path> replaced = new HashSet<>();
+            for (String plugin : Plugins.replacedIn(home, folder)) {
+                if (Files.notExists(folder.resolve(plugin))) {
+                    replaced.add(folder.resolve(plugin));
+                }
+            }
             add(home, "plugins", true);
+            for (Path link : replaced) {
+                Files.delete(link);
+            }
             // the operator's edited file has placeholders, so the values above come from a plain
             // one
             SuccessorSettings.write(folder, home, address, environment, true);
@@ -133,9 +145,7 @@ final class ScratchCopy implements AutoCloseable {
         overrides.put("nacos.core.member.lookup.type", "file");
         // with a warm-up it would wait for ever for a peer to load instances from
         overrides.put("nacos.naming.data.warmup", "false");
-        if (isNacos3()) {
-            overrides.putAll(Nacos3Settings.forTrial(ownStore));
-        }
+        overrides.putAll(Nacos3Settings.forTrial(isNacos3(), ownStore));
         for (String key : Nacos3Settings.extraPorts(settings::getProperty)) {
             overrides.put(key, Integer.toString(PortProbe.freeLoopbackAddress().port()));
             if (key.contains("management")) {

@@ -22,7 +22,8 @@ public record CheckResult(
         List<Client> clients,
         List<String> releases,
         boolean embedded,
-        @JsonIgnore Map<String, Set<String>> stores) {
+        @JsonIgnore Map<String, Set<String>> stores,
+        @JsonIgnore Extensions extensions) {
 
     /** Begins a note about something that applications or scripts will notice. */
     public static final String CALLERS = "Callers: ";
@@ -34,6 +35,21 @@ public record CheckResult(
 
     public CheckResult(List<Finding> findings, List<String> notes) {
         this(findings, notes, List.of(), List.of(), false, Map.of());
+    }
+
+    public CheckResult(
+            List<Finding> findings,
+            List<String> notes,
+            List<Client> clients,
+            List<String> releases,
+            boolean embedded,
+            Map<String, Set<String>> stores) {
+        this(findings, notes, clients, releases, embedded, stores, Extensions.NONE);
+    }
+
+    /** Whether the driver itself can dump and extend the database. */
+    public boolean usesMysql() {
+        return !embedded && extensions.database().isEmpty();
     }
 
     public static CheckResult of(List<Finding> findings) {
@@ -71,7 +87,8 @@ public record CheckResult(
                 join(clients, other.clients),
                 join(releases, other.releases),
                 embedded || other.embedded,
-                allStores);
+                allStores,
+                extensions.equals(Extensions.NONE) ? other.extensions : extensions);
     }
 
     private static <T> List<T> join(List<T> first, List<T> second) {

@@ -37,6 +37,7 @@ public record Step(Kind kind, int number, String from, String to) {
     public enum Kind {
         PREFLIGHT("check the nodes, and mark the cluster as taken by this job"),
         BACKUP("export the persistent records and back up the database"),
+        EXPORT("export the persistent records, and the configs through the API"),
         SCHEMA("add to the database what Nacos 2.x needs"),
         COMPANION("start the companion"),
         PROVE("start each node's Nacos 2.x once, apart from the cluster"),
@@ -100,7 +101,13 @@ public record Step(Kind kind, int number, String from, String to) {
 
     /** Whether it only prepares the upgrade, and leaves every server as it is. */
     public boolean onlyPrepares() {
-        return Set.of(Kind.PREFLIGHT, Kind.BACKUP, Kind.SCHEMA, Kind.COMPANION, Kind.PROVE)
+        return Set.of(
+                        Kind.PREFLIGHT,
+                        Kind.BACKUP,
+                        Kind.EXPORT,
+                        Kind.SCHEMA,
+                        Kind.COMPANION,
+                        Kind.PROVE)
                 .contains(kind);
     }
 
@@ -150,7 +157,7 @@ public record Step(Kind kind, int number, String from, String to) {
             case NACOS2 -> Set.of(CATAMARAN, NACOS_2);
             case RESTORE -> Set.of(NACOS_1);
             case STOP_COMPANION -> Set.of(NACOS_1, NACOS_2);
-            case PREFLIGHT, BACKUP, SCHEMA, COMPANION, PROVE ->
+            case PREFLIGHT, BACKUP, EXPORT, SCHEMA, COMPANION, PROVE ->
                     Set.of(NACOS_1, CATAMARAN, NACOS_2, NACOS_3);
         };
     }
@@ -193,7 +200,15 @@ public record Step(Kind kind, int number, String from, String to) {
      */
     public boolean disturbsWrites() {
         return switch (kind) {
-            case PREFLIGHT, BACKUP, COMPANION, PROVE, SOAK, FINALIZED, STOP_COMPANION, COMPARE ->
+            case PREFLIGHT,
+                    BACKUP,
+                    EXPORT,
+                    COMPANION,
+                    PROVE,
+                    SOAK,
+                    FINALIZED,
+                    STOP_COMPANION,
+                    COMPARE ->
                     false;
             case SCHEMA,
                     CATAMARAN,
@@ -251,6 +266,7 @@ public record Step(Kind kind, int number, String from, String to) {
                     BACK_TO_MIRRORING,
                     BACK_TO_LEGACY,
                     DOUBLE_WRITE,
+                    EXPORT,
                     REBALANCE ->
                     List.of();
         };

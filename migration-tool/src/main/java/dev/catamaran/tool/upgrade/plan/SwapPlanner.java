@@ -112,13 +112,6 @@ public final class SwapPlanner {
         return hops;
     }
 
-    /** The clients that this target no longer serves. */
-    public static List<Client> cutOff(List<Client> clients, String target) {
-        return NacosReleases.servesHttpClients(version(target))
-                ? List.of()
-                : clients.stream().filter(client -> !client.grpc()).toList();
-    }
-
     /**
      * The steps for servers without obstacles.
      *
@@ -129,9 +122,9 @@ public final class SwapPlanner {
         MemberVersion oldest = cluster.oldestRelease().orElseThrow();
         String target = check.target();
         Function<Kind, Step> step = kind -> new Step(kind, 0, oldest.text(), target);
-        List<Step> steps =
-                new ArrayList<>(List.of(step.apply(Kind.PREFLIGHT), step.apply(Kind.BACKUP)));
-        if (!check.embedded()) {
+        Kind backup = check.extensions().database().isPresent() ? Kind.EXPORT : Kind.BACKUP;
+        List<Step> steps = new ArrayList<>(List.of(step.apply(Kind.PREFLIGHT), step.apply(backup)));
+        if (check.usesMysql()) {
             steps.add(step.apply(Kind.SCHEMA));
         }
         steps.add(step.apply(Kind.PROVE));

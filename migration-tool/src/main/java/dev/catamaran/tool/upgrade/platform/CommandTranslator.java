@@ -157,7 +157,8 @@ public final class CommandTranslator implements Platform {
             options.add("--sync-copies");
         }
         if (NacosReleases.hasUnknownSchema(target)) {
-            String schema = control.targetSchema();
+            String schema =
+                    control.schemaIn(context.file().deployment().orElseThrow().target(), "mysql");
             if (schema.isBlank()) {
                 context.log()
                         .accept(

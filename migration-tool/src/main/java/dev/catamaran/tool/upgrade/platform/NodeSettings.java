@@ -3,9 +3,11 @@ package dev.catamaran.tool.upgrade.platform;
 import static java.util.stream.Collectors.joining;
 
 import dev.catamaran.tool.companion.Nacos3Settings;
+import dev.catamaran.tool.companion.Plugins;
 import dev.catamaran.tool.companion.SecurityNotes;
 import dev.catamaran.tool.companion.Setting;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
+import dev.catamaran.tool.upgrade.plan.Extensions;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -29,7 +31,9 @@ public record NodeSettings(
         List<NodeSettings.Problem> findings,
         Map<String, String> digests,
         List<String> notes,
-        @Nullable Boolean derby) {
+        @Nullable Boolean derby,
+        @Nullable String database,
+        @Nullable String authentication) {
 
     private static final String OPEN_ADMIN_API = "open-admin-api";
 
@@ -102,7 +106,32 @@ public record NodeSettings(
             all.add(0, logins ? "Logins are on, and stay on." : "Logins are off, and stay off.");
         }
         boolean derby = nodes.values().stream().anyMatch(node -> Boolean.TRUE.equals(node.derby));
-        return new CheckResult(findings, all, List.of(), List.of(), derby, Map.of());
+        return new CheckResult(
+                findings,
+                all,
+                List.of(),
+                List.of(),
+                derby,
+                Map.of(),
+                nodes.values().stream()
+                        .findFirst()
+                        .map(NodeSettings::extensions)
+                        .orElse(Extensions.NONE));
+    }
+
+    public Extensions extensions() {
+        List<String> kept =
+                settings.stream()
+                        .filter(
+                                one ->
+                                        one.source().equals(Plugins.SOURCE)
+                                                && one.fate() == Setting.Fate.CARRIED)
+                        .map(Setting::key)
+                        .toList();
+        return new Extensions(
+                Optional.ofNullable(database).filter(name -> !name.matches("mysql|")),
+                "ldap".equals(authentication),
+                kept);
     }
 
     private static String describe(Setting setting) {

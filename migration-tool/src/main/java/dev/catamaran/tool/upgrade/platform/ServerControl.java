@@ -17,9 +17,6 @@ public interface ServerControl extends PlatformInspector {
     /** The release in the file's target archive or image. */
     String target() throws IOException, InterruptedException;
 
-    /** The text of the target's schema file; empty if it has none. */
-    String targetSchema() throws IOException, InterruptedException;
-
     /** The settings that the check has saved of a node, unless they are kept on that node. */
     Optional<ProcessSettings> savedSettings(String address) throws IOException;
 

@@ -236,7 +236,12 @@ public record UpgradeReport(
         List<Step.Kind> done =
                 progress.steps().stream().limit(progress.done().size()).map(Step::kind).toList();
         List<String> remains = new ArrayList<>();
-        if (done.contains(Step.Kind.BACKUP)) {
+        if (done.contains(Step.Kind.EXPORT)) {
+            remains.add(
+                    "configs.jsonl, in the job's folder, has the configs and namespaces from before"
+                            + " the upgrade. catamaran migrate restores them.");
+        }
+        if (done.contains(Step.Kind.BACKUP) || done.contains(Step.Kind.EXPORT)) {
             remains.add(
                     "before.jsonl, in the job's folder, has the persistent records from before the"
                             + " upgrade.");

@@ -40,6 +40,10 @@ install_java() {
 
 install_nacos() { unpack "$2" "$1" -z --strip-components=1; }
 
+install_plugins() {
+    as_user sh -ec 'cd "$1"; echo partial >.catamaran-stamp; tar -xz --no-same-owner -f -; echo "$0" >.catamaran-stamp' "$@"
+}
+
 # Saves the running server's real settings, and how to start it again.
 settings() {
     local pid environ=''

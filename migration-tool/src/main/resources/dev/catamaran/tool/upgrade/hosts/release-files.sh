@@ -81,6 +81,7 @@ copy_release() {
         mkdir -p "${file%/*}"
         files+=("$file")
     done
+    [ ! -f "$1/replaced-plugins" ] || mapfile -t -O ${#files[@]} files <"$1/replaced-plugins"
     if [ ! -d "$2" ]; then
         rm -rf "$2.new"
         unfinished+=("$2.new")
@@ -91,7 +92,9 @@ copy_release() {
         cp -rp "$dir"/{nacos1,settings.json,listen} "$2.new"
         mv "$2.new" "$2"
     fi
-    for file in "${files[@]}"; do replace_file "$1/$file" "$file"; done
+    for file in "${files[@]}"; do
+        if [[ $file = plugins/* && ! -e $1/$file ]]; then rm -f "$file"; else replace_file "$1/$file" "$file"; fi
+    done
 }
 
 # restore_files KEPT: the later release's settings are saved, since the operator may have edited them.

@@ -77,7 +77,7 @@ class ContainerScriptsTest {
                 FakeContainer.jar("2.5.2"));
         assertThat(shell.nacosVersion()).isEqualTo("2.5.2");
         assertThat(shell.utf8Locale()).isEqualTo("C.UTF-8");
-        assertThat(shell.nacosSchema()).isEmpty();
+        assertThat(shell.nacosSchema("mysql")).isEmpty();
         assertThat(RaftIdentity.read(shell)).isEmpty();
         assertThat(shell.text(ContainerCopy.SYSTEM_ZONE.replace("/etc/", "")))
                 .matches("GMT[-+]\\d{4}\n");

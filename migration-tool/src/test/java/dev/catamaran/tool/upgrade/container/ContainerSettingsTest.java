@@ -8,12 +8,14 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import dev.catamaran.tool.companion.AuthSecretSeed;
 import dev.catamaran.tool.companion.ImageVariables;
+import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.node.StartupProgress;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -414,6 +416,27 @@ class ContainerSettingsTest {
                 .contains("BindException", StartupProgress.HALF_STARTED);
         assertThat(ContainerLog.ifHalfStarted(failed + begun, Map.of()))
                 .as("after a restart")
+                .isEmpty();
+    }
+
+    @Test
+    void aMountThatHidesTheTargetsPluginsIsAFinding() throws Exception {
+        ContainerSettings read =
+                ContainerSettings.read(
+                        new FakeContainer(), Instant.now(), new Member("127.0.0.1", 8848), "salt");
+        List<String> stock = List.of("plugins/default-auth-plugin-3.2.2.jar");
+        assertThat(read.mountedPlugins("a", stock, List.of("/home/nacos/plugins"), Set.of()))
+                .get()
+                .asString()
+                .contains("plugins-hidden", stock.get(0));
+        assertThat(
+                        read.mountedPlugins(
+                                "a",
+                                stock,
+                                List.of(
+                                        "/home/nacos/plugins/peer-finder",
+                                        "/home/nacos/plugins/own.jar"),
+                                Set.of()))
                 .isEmpty();
     }
 }

@@ -84,6 +84,7 @@ public record FakeImages(ScenarioRun run, int port) {
                         "locale -a",
                         "java -version",
                         "raft_meta",
+                        "find -L plugins",
                         "schema.sql",
                         "/etc/timezone",
                         "/proc/net/tcp")

@@ -283,7 +283,14 @@ script-refuses=1
 
     private static NodeSettings settings(boolean logins, String secret, Setting... all) {
         return new NodeSettings(
-                logins, List.of(all), List.of(), Map.of("token secret", secret), List.of(), false);
+                logins,
+                List.of(all),
+                List.of(),
+                Map.of("token secret", secret),
+                List.of(),
+                false,
+                "mysql",
+                "nacos");
     }
 
     @Test

@@ -661,4 +661,18 @@ class NodeScriptTest {
                         .collect(Collectors.joining(" "));
         prepare(variables + action("remove-leftovers " + paths));
     }
+
+    @Test
+    void aPluginThatTheTargetReplacesIsNeverDoubledAndReturns() throws Exception {
+        startBareHome();
+        prepare(
+                "mkdir nacos/plugins nacos-2/plugins; echo old >nacos/plugins/a-1.jar; echo own"
+                        + " >nacos/plugins/b.jar; echo new >nacos-2/plugins/a-2.jar; echo"
+                        + " plugins/a-1.jar >nacos-2/replaced-plugins");
+        inPlace("stop-earlier", INSTALL, INSTALL);
+        assertThat(root.resolve("nacos/plugins").toFile().list()).containsOnly("a-2.jar", "b.jar");
+        undo();
+        assertThat(root.resolve("nacos/plugins").toFile().list()).containsOnly("a-1.jar", "b.jar");
+        assertThat(root.resolve("nacos/plugins/a-1.jar")).hasContent("old");
+    }
 }

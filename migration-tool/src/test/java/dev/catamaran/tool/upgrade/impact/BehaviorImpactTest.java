@@ -222,7 +222,8 @@ class BehaviorImpactTest {
                         instances,
                         clients,
                         counted,
-                        missesCallers);
+                        missesCallers,
+                        false);
         return CallerImpact.assess(List.of(from), List.of(targets), usage, accepted);
     }
 

@@ -30,6 +30,7 @@ class CallerImpactTest {
     private final List<LoggedCall> calls = new ArrayList<>();
     private final List<Usage.Listener> listeners = new ArrayList<>();
     private final Set<String> accepted = new HashSet<>();
+    private boolean hasAdapter;
     private boolean authEnabled = true;
 
     @ParameterizedTest
@@ -229,6 +230,24 @@ class CallerImpactTest {
     }
 
     @Test
+    void theAdapterDecidesWhichRoutesNacos32Serves() {
+        call("/v1/ns/instance/list", Map.of(), 1, SEEN);
+        call("/v1/console/health/readiness", Map.of(), 500, SEEN);
+        call("/v1/ns/operator/metrics", Map.of(), 500, SEEN);
+        assertThat(findings("2.5.2", "3.2.2"))
+                .hasSize(2)
+                .anyMatch(one -> one.matches("(?s).*/instance/list.*nacos-api-legacy-adapter.*"))
+                .anyMatch(one -> one.matches("(?s).*/health/readiness.*TCP check.*"));
+
+        // the server has its own handler for this route, so Spring finds two
+        hasAdapter = true;
+        assertThat(findings("2.5.2", "3.2.2"))
+                .singleElement()
+                .asString()
+                .contains("/v1/ns/operator/metrics", "TCP check");
+    }
+
+    @Test
     void aRouteThatGainsALoginIsNoted() {
         call("/v1/core/cluster/nodes", Map.of(), 1, SEEN);
         assertThat(findings("1.4.3", "2.5.2")).isEmpty();
@@ -251,8 +270,9 @@ class CallerImpactTest {
                                 List.of(),
                                 List.of(),
                                 List.of(),
-                                false),
-                        accepted);
+                                false,
+ hasAdapter),
+ accepted);
         return new CheckResult(result.findings(), CheckText.withoutRoutine(result.notes()));
     }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.catamaran.tool.upgrade.file.Kubernetes;
+import dev.catamaran.tool.upgrade.file.TargetPlugins;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -55,8 +56,19 @@ class ApiClientTest {
                         URI.create("http://127.0.0.1:" + server.getAddress().getPort()),
                         Files.writeString(folder.resolve("token"), "abc\n"),
                         new Kubernetes(
-                                "", "shop", "nacos", false, "", "", "", "", "", "", Map.of(),
-                                Map.of()),
+                                "",
+                                "shop",
+                                "nacos",
+                                false,
+                                "",
+                                "",
+                                "",
+                                "",
+                                "",
+                                "",
+                                Map.of(),
+                                Map.of(),
+                                TargetPlugins.NONE),
                         Duration.ofMinutes(1));
     }
 

@@ -5,6 +5,7 @@ import dev.catamaran.registry.settings.ProcessSettings;
 import dev.catamaran.tool.companion.SettingsReport;
 import dev.catamaran.tool.upgrade.container.ContainerSettings;
 import dev.catamaran.tool.upgrade.file.Kubernetes;
+import dev.catamaran.tool.upgrade.file.TargetPlugins;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -29,7 +30,8 @@ final class Fixtures {
                     "catamaran:1",
                     "nacos:2.5.1",
                     Map.of(),
-                    Map.of());
+                    Map.of(),
+                    TargetPlugins.NONE);
 
     static final List<String> NODES =
             IntStream.range(0, 3).mapToObj(n -> "nacos-" + n + ".peers.prod.svc:8848").toList();

@@ -79,6 +79,9 @@ public final class PublicRoutes {
             return Optional.of(
                     "/v3/admin/core/namespace (to list them, /v3/admin/core/namespace/list) after"
                             + " the upgrade");
+        } else if (!NacosReleases.is(target, NacosReleases::servesHttpClients)) {
+            return Optional.of(
+                    route.endsWith(METRICS) ? healthCheck(target) : "the v3 API after the upgrade");
         } else if (route.matches("GET /v1/auth/\\w+")) {
             return Optional.of("the same route with search=accurate");
         } else if (route.contains("/health/instance")) {

@@ -1,0 +1,187 @@
+package dev.catamaran.tool.schema;
+
+import dev.catamaran.judgement.MemberVersion;
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.FileVisitOption;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.Driver;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Properties;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipException;
+import java.util.zip.ZipFile;
+
+/**
+ * Reads the tables and columns of any database from JDBC metadata, with the Nacos server's own
+ * driver.
+ */
+public final class DatabaseColumns {
+
+    private static final String DEFAULT_DRIVER = "com.mysql.cj.jdbc.Driver";
+    private static final int LOGIN_SECONDS = 20;
+
+    private DatabaseColumns() {}
+
+    /** The name of the driver's class file in its jar. */
+    public static String driverEntry(DatabaseSettings settings) {
+        return settings.driverClass().orElse(DEFAULT_DRIVER).replace('.', '/') + ".class";
+    }
+
+    /** The jars of a home in which the driver may be. */
+    public static List<Path> jarsOf(Path home) throws IOException {
+        List<Path> jars = new ArrayList<>();
+        for (Path folder : List.of(home.resolve("plugins"), home.resolve("target"))) {
+            if (Files.isDirectory(folder)) {
+                try (Stream<Path> files = Files.walk(folder, 2, FileVisitOption.FOLLOW_LINKS)) {
+                    files.filter(file -> file.toString().endsWith(".jar"))
+                            .sorted()
+                            .forEach(jars::add);
+                }
+            }
+        }
+        return jars;
+    }
+
+    /**
+     * Returns the columns of each table in the user's schema, in lower case. The driver may be a
+     * library inside one of the jars.
+     */
+    public static Map<String, Set<String>> read(DatabaseSettings settings, List<Path> jars)
+            throws IOException {
+        String name = settings.driverClass().orElse(DEFAULT_DRIVER);
+        String url =
+                settings.url(0)
+                        .orElseThrow(
+                                () ->
+                                        new IOException(
+                                                "the settings have no db.url.0. Name the home of a"
+                                                    + " server that uses an external database"));
+        Properties login = new Properties();
+        login.putAll(Map.of("user", settings.user(0).orElse(""), "password", settings.password(0)));
+        Path library = Files.createTempFile("catamaran-driver", ".jar");
+        try (URLClassLoader loader =
+                new URLClassLoader(
+                        new URL[] {find(driverEntry(settings), jars, library).toUri().toURL()},
+                        ClassLoader.getPlatformClassLoader())) {
+            DriverManager.setLoginTimeout(LOGIN_SECONDS);
+            Driver driver =
+                    loader.loadClass(name).asSubclass(Driver.class).getConstructor().newInstance();
+            if (!driver.acceptsURL(url)) {
+                throw new IOException(
+                        name + " does not take db.url.0. Correct db.pool.config.driverClassName");
+            }
+            try (Connection connection = driver.connect(url, login)) {
+                return read(connection);
+            }
+        } catch (ReflectiveOperationException | LinkageError | ClassCastException e) {
+            throw new IOException("the JDBC driver %s cannot be used: %s".formatted(name, e), e);
+        } catch (SQLException e) {
+            // the URL may hold a password
+            throw new IOException(
+                    "the database cannot be read: "
+                            + String.valueOf(e.getMessage()).replace(url, "db.url.0"),
+                    e);
+        } finally {
+            Files.delete(library);
+        }
+    }
+
+    private static Map<String, Set<String>> read(Connection connection) throws SQLException {
+        Map<String, Set<String>> tables = new TreeMap<>();
+        String schema = connection.getSchema();
+        try (ResultSet row =
+                connection.getMetaData().getColumns(connection.getCatalog(), schema, "%", "%")) {
+            while (row.next()) {
+                // the argument is a pattern, in which _ matches any character
+                if (schema == null || schema.equals(row.getString("TABLE_SCHEM"))) {
+                    tables.computeIfAbsent(
+                                    row.getString("TABLE_NAME").toLowerCase(Locale.ROOT),
+                                    table -> new TreeSet<>())
+                            .add(row.getString("COLUMN_NAME").toLowerCase(Locale.ROOT));
+                }
+            }
+        }
+        return tables;
+    }
+
+    /** Returns the jar with this entry. A nested one is copied to {@code library}. */
+    private static Path find(String entry, List<Path> jars, Path library) throws IOException {
+        for (Path file : jars) {
+            try (ZipFile jar = new ZipFile(file.toFile())) {
+                if (jar.getEntry(entry) != null) {
+                    return file;
+                }
+                for (ZipEntry nested :
+                        jar.stream().filter(one -> one.getName().endsWith(".jar")).toList()) {
+                    Files.write(library, jar.getInputStream(nested).readAllBytes());
+                    try (ZipFile inner = new ZipFile(library.toFile())) {
+                        if (inner.getEntry(entry) != null) {
+                            return library;
+                        }
+                    }
+                }
+            } catch (ZipException notAJar) {
+                // the failure below says what was not found
+            }
+        }
+        throw new IOException(
+                "no jar of the server has the JDBC driver %s. Put its jar into the folder plugins"
+                        .formatted(entry));
+    }
+
+    /**
+     * What a release needs, by its schema file. Without one, only what 3.0 and earlier need is
+     * known.
+     */
+    public static Map<String, Set<String>> neededBy(MemberVersion release, String schemaFile) {
+        Map<String, Set<String>> needed = SchemaAddition.columnsIn(schemaFile);
+        if (needed.isEmpty()) {
+            MemberVersion known = NacosTables.knows(release) ? release : NacosTables.GRAY_ONLY;
+            NacosTables.ALL.stream()
+                    .filter(
+                            table ->
+                                    !NacosTables.isBefore(known, table.since())
+                                            && NacosTables.isBefore(known, table.until()))
+                    .forEach(
+                            table ->
+                                    needed.putAll(
+                                            SchemaAddition.columnsIn(
+                                                    table.ddl(known, "utf8_bin"))));
+        }
+        return needed;
+    }
+
+    /** Names each table and column that is needed and absent. */
+    public static List<String> missing(
+            Map<String, Set<String>> needed, Map<String, Set<String>> present) {
+        List<String> missing = new ArrayList<>();
+        needed.forEach(
+                (table, columns) -> {
+                    Set<String> has = present.get(table);
+                    if (has == null) {
+                        missing.add("the table " + table);
+                    } else {
+                        columns.stream()
+                                .filter(column -> !has.contains(column))
+                                .forEach(
+                                        column ->
+                                                missing.add("the column " + table + "." + column));
+                    }
+                });
+        return missing;
+    }
+}

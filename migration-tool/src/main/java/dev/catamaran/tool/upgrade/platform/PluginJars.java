@@ -1,0 +1,91 @@
+package dev.catamaran.tool.upgrade.platform;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.catamaran.tool.home.HomeCopy;
+import dev.catamaran.tool.upgrade.file.TargetPlugins;
+import dev.catamaran.tool.upgrade.file.UpgradeFile;
+import dev.catamaran.tool.upgrade.plan.Finding;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import java.util.zip.CRC32C;
+import java.util.zip.ZipFile;
+
+/**
+ * Reads the plugin jars that an upgrade file names.
+ *
+ * @param directory the folder of the upgrade file
+ */
+public record PluginJars(Path directory, TargetPlugins plugins) {
+
+    public static final String CHECK = "plugin-jar";
+
+    public List<Path> files() {
+        return plugins.jars().stream().map(directory::resolve).toList();
+    }
+
+    /** What is wrong with the jars of both jobs. */
+    public static List<Finding> check(Path directory, UpgradeFile file) {
+        return Stream.of(file.plugins(), file.thenPlugins())
+                .flatMap(named -> new PluginJars(directory, named).files().stream())
+                .flatMap(jar -> check(jar).stream())
+                .toList();
+    }
+
+    public static Optional<Finding> check(Path jar) {
+        String fault = " is not a readable file";
+        try {
+            if (Files.isRegularFile(jar) && Files.isReadable(jar)) {
+                new ZipFile(jar.toFile()).close();
+                return Optional.empty();
+            }
+        } catch (IOException e) {
+            fault = " is damaged, or is no jar";
+        }
+        return Optional.of(
+                new Finding(
+                        "", CHECK, jar + fault, "correct the path, or download the plugin again"));
+    }
+
+    /** Changes with the jars' names and contents; empty without jars. */
+    public String stamp() throws IOException {
+        CRC32C checksum = new CRC32C();
+        checksum.update(plugins.paths().toString().getBytes(UTF_8));
+        for (Path jar : files()) {
+            checksum.update(Files.readAllBytes(jar));
+        }
+        return files().isEmpty() ? "" : "-" + Long.toHexString(checksum.getValue());
+    }
+
+    /** Writes a .tar.gz with each jar at its path below a home, readable by every user. */
+    public void writeArchive(OutputStream out) throws IOException {
+        Path root = Files.createTempDirectory("catamaran-plugins");
+        try {
+            Files.createDirectory(root.resolve("plugins"));
+            for (int i = 0; i < files().size(); i++) {
+                Path copy = Files.copy(files().get(i), root.resolve(plugins.paths().get(i)));
+                Files.setPosixFilePermissions(copy, PosixFilePermissions.fromString("rw-r--r--"));
+            }
+            ProcessBuilder command = new ProcessBuilder("tar", "-czf", "-", "-C", root.toString());
+            command.command().addAll(plugins.paths());
+            // keeps macOS from adding a file ._NAME.jar
+            command.environment().put("COPYFILE_DISABLE", "1");
+            Process tar = command.redirectError(ProcessBuilder.Redirect.INHERIT).start();
+            try (InputStream archive = tar.getInputStream()) {
+                archive.transferTo(out);
+            }
+            if (tar.onExit().join().exitValue() != 0) {
+                throw new IOException("tar cannot pack the plugins");
+            }
+        } finally {
+            HomeCopy.remove(root);
+        }
+    }
+}

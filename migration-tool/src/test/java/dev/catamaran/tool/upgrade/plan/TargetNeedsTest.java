@@ -1,0 +1,66 @@
+package dev.catamaran.tool.upgrade.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.catamaran.tool.companion.Plugins;
+import dev.catamaran.tool.model.config.ContentKey;
+import dev.catamaran.tool.release.NacosReleases;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class TargetNeedsTest {
+    private static TargetNeeds needs(String from, String to, String... plugins) {
+        return new TargetNeeds(
+                NacosReleases.version(from),
+                NacosReleases.version(to),
+                List.of(plugins),
+                "plugins");
+    }
+
+    @Test
+    void clientsThatCannotBeListedBlockOnlyWhereRoutesGo() {
+        assertThat(needs("3.1.1", "3.2.2").ofClients(Optional.empty()).findings())
+                .extracting(Finding::check)
+                .containsExactly("clients-cut-off");
+        assertThat(needs("3.1.1", "3.2.2").ofClients(Optional.of(List.of())).findings()).isEmpty();
+        assertThat(needs("2.5.2", "3.1.1").ofClients(Optional.empty()).findings()).isEmpty();
+        assertThat(needs("3.2.2", "3.2.4").ofClients(Optional.empty()).findings()).isEmpty();
+    }
+
+    @Test
+    void ldapNeedsItsLibraryFrom322On() {
+        Extensions ldap = new Extensions(Optional.empty(), true, List.of());
+        assertThat(needs("2.5.2", "3.2.2").ofLdap(ldap)).isPresent();
+        assertThat(needs("2.5.2", "3.2.2", "plugins/spring-ldap-core-3.2.4.jar").ofLdap(ldap))
+                .isEmpty();
+        assertThat(needs("2.5.2", "3.1.1").ofLdap(ldap)).isEmpty();
+        assertThat(needs("2.5.2", "3.2.2").ofLdap(Extensions.NONE)).isEmpty();
+    }
+
+    @Test
+    void agentsBlockTheUpgradeTo33() {
+        List<ContentKey> agents =
+                List.of(
+                        ContentKey.of(
+                                ContentKey.Type.CONFIG, List.of("public", "agent", "planner")));
+        assertThat(needs("3.2.2", "3.3.1").ofAgents(agents)).isPresent();
+        assertThat(needs("3.2.2", "3.3.1").ofAgents(List.of())).isEmpty();
+        assertThat(needs("3.1.1", "3.2.2").ofAgents(agents)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "nacos-postgresql-datasource-plugin-ext-1.0.0-SNAPSHOT.jar,"
+                + " nacos-datasource-plugin-postgresql-3.2.2.jar, true",
+        "nacos-dm-datasource-plugin-ext-1.0.0.jar, nacos-datasource-plugin-postgresql-3.2.2.jar,"
+                + " false",
+        "mysql-connector-java-8.0.28.jar, mysql-connector-j-8.2.0.jar, true",
+        "postgresql-42.2.19.jar, nacos-datasource-plugin-postgresql-3.2.2.jar, false"
+    })
+    void twoBuildsOfAPluginAreToldByTheirNames(String old, String later, boolean same) {
+        assertThat(Plugins.contains(List.of("plugins/" + later), "plugins/" + old)).isEqualTo(same);
+    }
+}
