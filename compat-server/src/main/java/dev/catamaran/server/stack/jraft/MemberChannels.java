@@ -12,6 +12,7 @@ import java.net.SocketAddress;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Makes the connections to other members' raft ports, in TLS if there are keys. JRaft's client asks
@@ -27,6 +28,12 @@ final class MemberChannels extends ManagedChannelProvider {
      * send a ping with each message for that, which is as dear as a small message itself.
      */
     static final int WINDOW_BYTES = 1 << 20;
+
+    /**
+     * A channel keeps its peer's IP address until it goes idle or a connection fails. A replaced
+     * pod has another address, and a connection to the old one can take 15 s to fail.
+     */
+    private static final long IDLE_SECONDS = 5;
 
     private final Optional<SslContext> tls;
     private final CallerCluster callers;
@@ -64,6 +71,7 @@ final class MemberChannels extends ManagedChannelProvider {
     private ManagedChannelBuilder<?> channel(NettyChannelBuilder builder) {
         // raft repeats what it must; gRPC would keep a copy of each call to do the same
         builder.flowControlWindow(WINDOW_BYTES)
+                .idleTimeout(IDLE_SECONDS, TimeUnit.SECONDS)
                 .disableRetry()
                 .intercept(callers, new DeadlineHeader.Stamp());
         return tls.isPresent() ? new Secure(builder.sslContext(tls.get())) : builder;
