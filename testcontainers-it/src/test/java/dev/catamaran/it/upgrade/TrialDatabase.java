@@ -25,13 +25,15 @@ record TrialDatabase(HostsSetup run) {
     private List<String> rows() throws IOException {
         List<String> rows = new ArrayList<>();
         for (String table : run.hosts.sql("SHOW TABLES").lines().skip(1).toList()) {
-            // Nacos counts each probe in these tables, and stamps the row with the time
-            String columns =
+            // Nacos counts the probe in these tables, in a new row if it is its namespace's first
+            // config. Only the limits in them are the operator's data.
+            String query =
                     table.endsWith("_capacity")
-                            ? table.replace("_capacity", "_id") + ", quota, max_size"
-                            : "*";
+                            ? "SELECT %s, quota, max_size FROM %s WHERE quota > 0 OR max_size > 0"
+                                    .formatted(table.replace("_capacity", "_id"), table)
+                            : "SELECT * FROM " + table;
             run.hosts
-                    .sql("SELECT %s FROM %s".formatted(columns, table))
+                    .sql(query)
                     .lines()
                     .skip(1)
                     .filter(row -> !row.matches(EXPECTED))
