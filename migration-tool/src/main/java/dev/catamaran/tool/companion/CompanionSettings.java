@@ -282,7 +282,7 @@ final class CompanionSettings {
         if (logins && secrets.isEmpty()) {
             found(
                     "token-secret",
-                    "logins are on in %s, but neither %s nor %s holds a key of %d bytes or more"
+                    "authentication is enabled in %s, but neither %s nor %s holds a key of %d bytes or more"
                             .formatted(where, OLD_SECRET, SECRET, MIN_KEY_BYTES),
                     "Set the secret with which the servers sign their tokens.");
         }

@@ -21,9 +21,10 @@ public final class SecurityNotes {
     /** Nacos knows one secret at a time, and Java clients before 2.5.1 keep a refused token. */
     public static final String ROTATION =
             "A new token secret or server identity applies as soon as application.properties is"
-                + " saved. With logins on, a new secret gets applications 403 for up to 4.5 hours,"
-                + " and the instances of HTTP clients expire. So turn logins off, change both on"
-                + " all servers at once, wait one token lifetime, and turn logins on: see"
+                + " saved. With authentication enabled, a new secret makes Nacos refuse"
+                + " applications with 403 for up to 4.5 hours, and the instances of HTTP clients"
+                + " expire. So disable authentication, change both on all servers at once, wait one"
+                + " token lifetime, and enable authentication again: see"
                 + " docs/runbooks/change-secrets.md.";
 
     /**
@@ -49,8 +50,8 @@ public final class SecurityNotes {
         List<String> open = new ArrayList<>();
         if (!logins) {
             open.add(
-                    "logins are off, so whoever reaches the ports can read and change everything."
-                            + " Give each application a user, and then set"
+                    "authentication is disabled, so whoever reaches the ports can read and change"
+                            + " everything. Give each application a user, and then set"
                             + " nacos.core.auth.enabled=true.");
             if (old.process()
                     .flatMap(process -> MemberVersion.parse(process.version()))
@@ -58,8 +59,8 @@ public final class SecurityNotes {
                     .isPresent()) {
                 open.add(
                         "the console loses its login page, which Nacos shows from 2.2.2 on only"
-                                + " with logins on. Turn them on, or put the console behind a proxy"
-                                + " that asks for a login.");
+                            + " with authentication enabled. Enable it, or put the console behind a"
+                            + " proxy that asks for credentials.");
             }
         }
         if (PUBLISHED_SECRETS.stream().anyMatch(next.value(CompanionSettings.SECRET)::startsWith)) {
@@ -77,18 +78,18 @@ public final class SecurityNotes {
                         + "="
                         + next.value(CompanionSettings.IDENTITY_VALUE))) {
             open.add(
-                    "the server identity is a published one, and a call with that header needs no login. After the upgrade, set %s on all servers to one random text, at the same moment: see docs/runbooks/change-secrets.md."
+                    "the server identity is a published one, and a call with that header needs no credentials. After the upgrade, set %s on all servers to one random text, at the same moment: see docs/runbooks/change-secrets.md."
                             .formatted(CompanionSettings.IDENTITY_VALUE));
         }
         if (Boolean.parseBoolean(next.value(CompanionSettings.TRUST_AGENT))) {
             open.add(
-                    "a call with the user agent Nacos-Server needs no login. After the upgrade, set %s=false on all servers."
+                    "a call with the user agent Nacos-Server needs no credentials. After the upgrade, set %s=false on all servers."
                             .formatted(CompanionSettings.TRUST_AGENT));
         }
         String routes = next.carried().properties().getOrDefault(ACTUATOR, "");
         if (!MONITORING_ROUTES.containsAll(List.of(routes.split("\\s*,\\s*", -1)))) {
             open.add(
-                    "the actuator routes (%s) need no login, and some show settings or the heap. Set %s=prometheus,health."
+                    "the actuator routes (%s) need no credentials, and some show settings or the heap. Set %s=prometheus,health."
                             .formatted(routes, ACTUATOR));
         }
         return open.stream().map(PREFIX::concat).toList();

@@ -224,7 +224,7 @@ public final class UpgradePolicy {
                 : refuse(
                         "too-few-nodes",
                         "a majority must run while one node is replaced, which takes three nodes",
-                        "take another of the ways that catamaran plan lists");
+                        "use another of the strategies that catamaran plan lists");
     }
 
     /** The obstacle that {@code --accept untested-target} removes. */

@@ -248,8 +248,8 @@ public record Observer(
                 .filter(holder -> !holder.startsWith(ownJob + " "))
                 .map(
                         holder ->
-                                ("job %s is upgrading this cluster. Go on with it there; if it is"
-                                                + " abandoned, add --take-over")
+                                ("job %s is upgrading this cluster. Resume that job where it was"
+                                                + " started; if it is abandoned, add --take-over")
                                         .formatted(holder))
                 .toList();
     }

@@ -79,7 +79,7 @@ public sealed class StepFailedException extends Exception {
     /** The same failure, for one that lies among the nodes that the step has left alone. */
     public StepFailedException notCausedBy(String node) {
         return new UndoWouldNotHelp(
-                "%s\nThe step was not undone, because restarting %s would not cure this. Repair what catamaran doctor reports, and go on"
+                "%s\nThe step was not undone, because restarting %s would not cure this. Repair what catamaran doctor reports, and run the command again"
                         .formatted(getMessage(), node.isEmpty() ? "a server" : node));
     }
 }

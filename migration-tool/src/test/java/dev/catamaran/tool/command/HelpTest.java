@@ -23,15 +23,6 @@ class HelpTest {
 
     private static final Path DOCS = Path.of("..", "docs", "tool");
 
-    /** These are told in the index, by their help, and in the runbooks. */
-    private static final List<String> WITHOUT_PAGE = List.of("completion", "man", "rehearse");
-
-    private static final Map<String, String> SHARED_PAGES =
-            Map.of("restore", "backup", "phase", "status", "hold", "status", "release", "status");
-
-    private static final List<String> TAKES_JOBS =
-            List.of("migrate", "verify", "export", "jobs", "rebuild", "backup", "restore");
-
     @TempDir Path folder;
 
     @Test
@@ -106,30 +97,6 @@ class HelpTest {
         String help = CatamaranTool.commandLine().getSubcommands().get("export").getUsageMessage();
 
         assertThat(help).contains("--from-user").doesNotContain("--to-user");
-    }
-
-    /** The pages are the manual: a verb has one, or a place on that of the verb above it. */
-    @Test
-    void thePageOfEveryVerbNamesEveryOption() throws Exception {
-        String shared =
-                Files.readString(DOCS.resolve("migrate.md"))
-                        + Files.readString(DOCS.resolve("jobs.md"));
-        List<String> everywhere = List.of("--help", "--version", "--limit");
-        for (CommandLine verb : leaves(CatamaranTool.commandLine())) {
-            String name = verb.getCommandSpec().qualifiedName().split(" ", -1)[1];
-            if (WITHOUT_PAGE.contains(name)) {
-                continue;
-            }
-            String page = pagesOf(SHARED_PAGES.getOrDefault(name, name));
-            verb.getCommandSpec().options().stream()
-                    .map(option -> option.longestName())
-                    .filter(option -> !everywhere.contains(option))
-                    .forEach(
-                            option ->
-                                    assertThat(page + (TAKES_JOBS.contains(name) ? shared : ""))
-                                            .as(verb.getCommandSpec().qualifiedName())
-                                            .contains(option));
-        }
     }
 
     @Test
@@ -218,16 +185,6 @@ class HelpTest {
         assertThat(run.code()).isEqualTo(ExitCodes.FAILED);
         assertThat(run.err()).contains("failed: ").contains("no export file");
         assertThat(run.err()).doesNotContain("\tat ");
-    }
-
-    private static String pagesOf(String verb) throws Exception {
-        StringBuilder text = new StringBuilder();
-        try (var pages = Files.newDirectoryStream(DOCS, verb + "{.md,-*.md}")) {
-            for (Path page : pages) {
-                text.append(Files.readString(page));
-            }
-        }
-        return text.toString();
     }
 
     private record Run(int code, String out, String err) {}

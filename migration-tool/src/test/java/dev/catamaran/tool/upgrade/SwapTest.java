@@ -356,7 +356,7 @@ class SwapTest {
                 .containsSubsequence(
                         "Plan: from Nacos 2.3.2 to Nacos 2.5.1",
                         "Restarts: 3",
-                        "up to the step roll-3",
+                        "possible until the step roll-3",
                         "[1/");
         assertThat(simulation.rawErrors).anyMatch(line -> line.contains("to answer: "));
         assertThat(simulation.output)

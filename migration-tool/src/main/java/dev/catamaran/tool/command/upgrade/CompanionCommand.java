@@ -31,7 +31,7 @@ import tools.jackson.databind.json.JsonMapper;
 @Command(
         name = "companion",
         description = {
-            "Prepares a Nacos server that serves configuration and logins for the members.",
+            "Prepares a Nacos server that serves configuration and authentication for the members.",
             "",
             "Writes the settings for a Nacos distribution of 2.3 to 2.5 in config mode from a"
                 + " member's home (same database, secret and context path), and starts it or prints"

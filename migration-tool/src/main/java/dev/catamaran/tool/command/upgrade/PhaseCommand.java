@@ -69,7 +69,9 @@ public final class PhaseCommand implements Callable<Integer> {
 
     @Option(
             names = "--confirm",
-            description = "Needed for FINALIZED, and to go back while the way back is broken.")
+            description =
+                    "Needed for FINALIZED, and to go back while the 1.x files are not verified for"
+                            + " a rollback.")
     private boolean confirm;
 
     @Option(

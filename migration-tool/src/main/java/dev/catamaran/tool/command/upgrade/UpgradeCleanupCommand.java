@@ -57,7 +57,9 @@ final class UpgradeCleanupCommand implements Callable<Integer> {
 
     @Option(
             names = "--old-release",
-            description = "Also remove the earlier release and its data, and so the way back.")
+            description =
+                    "Also remove the earlier release and its data. You cannot roll back after"
+                            + " that.")
     private boolean oldRelease;
 
     @Option(names = "--yes", description = "Remove without asking.")
@@ -128,7 +130,7 @@ final class UpgradeCleanupCommand implements Callable<Integer> {
         }
         List<Leftover> chosen = found.stream().filter(one -> one.isRemovable(kinds)).toList();
         found.forEach(one -> printer.relay(describe(one, chosen.contains(one))));
-        if (!chosen.isEmpty() && !yes && !UpgradeRun.typesYes("This cannot be taken back.")) {
+        if (!chosen.isEmpty() && !yes && !UpgradeRun.typesYes("This cannot be undone.")) {
             printer.print(
                     new Answer("UNCONFIRMED", List.of(), found),
                     List.of("Nothing was removed. Add --yes to remove what is listed."));

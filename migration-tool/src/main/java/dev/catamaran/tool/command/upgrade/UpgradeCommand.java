@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
             "",
             "FILE comes from upgrade init. The driver checks everything first, watches the cluster"
                 + " during every step, and undoes a step that does harm. If the run stops for any"
-                + " reason, the same command goes on from there."
+                + " reason, the same command resumes it."
         },
         footer = {
             "",
@@ -40,8 +40,8 @@ import picocli.CommandLine.Spec;
             "  catamaran upgrade upgrade.yaml",
             "",
             "Exit codes: 0 done, or paused by --until; 1 a step failed or was undone;",
-            "2 wrong usage or a wrong file; 3 refused (no server changed); 5 a step with no",
-            "way back was not confirmed."
+            "2 wrong usage or a wrong file; 3 refused (no server changed); 5 a step that",
+            "cannot be undone was not confirmed."
         })
 public final class UpgradeCommand implements Callable<Integer> {
 

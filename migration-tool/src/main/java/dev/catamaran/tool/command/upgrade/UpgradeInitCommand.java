@@ -142,7 +142,7 @@ final class UpgradeInitCommand implements Callable<Integer> {
             names = "--via",
             paramLabel = "RELEASE",
             description =
-                    "For a cluster of 2.x: the archive or image of a release on the way; may be"
+                    "For a cluster of 2.x: the archive or image of an intermediate release; may be"
                             + " repeated. None is needed.")
     private List<String> via = new ArrayList<>();
 
@@ -422,7 +422,8 @@ final class UpgradeInitCommand implements Callable<Integer> {
         } catch (IOException e) {
             String cause = "the member list cannot be read: " + e.getMessage();
             if (e instanceof RefusedException || e.getCause() instanceof RefusedException) {
-                findings.add(new Finding(named, "login", cause, "give an admin's login"));
+                findings.add(
+                        new Finding(named, "login", cause, "pass an administrator's credentials"));
             } else if (ssh != null || !findings.isEmpty()) {
                 findings.add(
                         new Finding(
@@ -458,7 +459,7 @@ final class UpgradeInitCommand implements Callable<Integer> {
                             "too-few-servers",
                             "the cluster has %d of the three servers that it needs to go on while one is replaced"
                                     .formatted(members.size()),
-                            "see catamaran plan for other ways"));
+                            "see catamaran plan for other strategies"));
         }
         return members;
     }

@@ -94,7 +94,7 @@ record UpgradePrinter(CommandSpec verb, boolean json) {
         int hidden = result.notes().size() - shown.size();
         lines.add(
                 (found == 0
-                                ? "Nothing stands in the way of the upgrade."
+                                ? "Nothing blocks the upgrade."
                                 : "Findings: " + found + ". No server was changed.")
                         + (hidden == 0
                                 ? ""
@@ -158,7 +158,7 @@ record UpgradePrinter(CommandSpec verb, boolean json) {
             lines.add(ending.result().message());
         }
         if (!ending.harm().isEmpty() && ending.result().message().isEmpty()) {
-            lines.add("There was harm on the way: " + ending.harm().get(0));
+            lines.add("Applications were affected during the upgrade: " + ending.harm().get(0));
         }
         lines.addAll(ending.summary());
         if (!again.isEmpty() && progress.current().isPresent() && outcome != Outcome.REFUSED) {

@@ -34,8 +34,9 @@ import tools.jackson.databind.json.JsonMapper;
             "Starts Nacos 2.x once with this node's settings, apart from the cluster.",
             "",
             "A copy of the distribution runs on free loopback ports with the real database. It must"
-                + " publish, serve and delete a config in the group CATAMARAN_UPGRADE. If logins"
-                + " are on, give an admin's name and password on two lines of standard input."
+                    + " publish, serve and delete a config in the group CATAMARAN_UPGRADE. If"
+                    + " authentication is enabled, pass an administrator's name and password on two"
+                    + " lines of standard input."
         },
         footer = {
             "",

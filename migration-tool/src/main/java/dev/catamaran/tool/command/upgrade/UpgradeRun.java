@@ -48,9 +48,9 @@ final class UpgradeRun {
     }
 
     private static final String FINALIZE = "After FINALIZED there is no rollback.";
-    private static final String THIS_STEP = "This step cannot be taken back.";
+    private static final String THIS_STEP = "This step cannot be undone.";
     private static final String REMAINING_STEPS =
-            "The next step cannot be taken back, and your yes covers all later ones.";
+            "The next step cannot be undone. Your confirmation also covers all later steps.";
 
     @Mixin private UpgradeOptions common;
 
@@ -64,18 +64,21 @@ final class UpgradeRun {
     @Option(
             names = "--until",
             paramLabel = "STEP",
-            description = "Pause after this step, such as catamaran-1, catamaran or soak.")
+            description =
+                    "Pause after this step, such as prove, roll-1 in a cluster of 2.x, or soak in a"
+                            + " cluster of 1.x. --dry-run lists the steps.")
     private @Nullable String until;
 
     @Option(
             names = "--yes",
             description =
-                    "Take the steps that have no way back, such as FINALIZED, without asking.")
+                    "Take the steps that cannot be undone, such as FINALIZED, without asking.")
     private boolean yes;
 
     @Option(
             names = "--accept-missing",
-            description = "Let the next gate pass however many instances have ended.")
+            description =
+                    "Continue even if more instances have stopped than allow-missing permits.")
     private boolean acceptMissing;
 
     @Option(
@@ -114,8 +117,9 @@ final class UpgradeRun {
         if (workDir != null || !journals.again().isEmpty()) {
             throw new ParameterException(
                     verb.commandLine(),
-                    "On Kubernetes the journal and the job's folder are on the driver's claim."
-                            + " Leave out --work-dir, --journal and --journal-url");
+                    "On Kubernetes the journal and the job's folder are on the driver's"
+                            + " PersistentVolumeClaim. Leave out --work-dir, --journal and"
+                            + " --journal-url");
         }
         try {
             JobLauncher.Result result = common.launch(session, words(goal));
@@ -315,7 +319,7 @@ final class UpgradeRun {
         try {
             String answer =
                     CompletableFuture.supplyAsync(
-                                    () -> console.readLine("%s Type yes to go on: ", warning))
+                                    () -> console.readLine("%s Type yes to continue: ", warning))
                             .get();
             return answer != null && answer.strip().equalsIgnoreCase("yes");
         } catch (InterruptedException | ExecutionException noAnswer) {

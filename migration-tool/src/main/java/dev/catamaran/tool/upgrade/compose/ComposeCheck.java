@@ -103,7 +103,7 @@ final class ComposeCheck extends EngineCheck {
         if (!model.keepsData(service)) {
             notes.add(
                     CheckResult.DEPLOYMENT
-                            + "%s: its Compose file keeps no data, so the records move to the volume %s."
+                            + "%s: its Compose file keeps no data, so the driver moves the data to the volume %s."
                                     .formatted(address, model.dataVolume(service)));
         }
         readSettings(member, engine, container);

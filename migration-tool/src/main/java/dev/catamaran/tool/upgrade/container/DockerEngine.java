@@ -107,7 +107,7 @@ public record DockerEngine(ProgramRunner programs, Ssh ssh, String destination) 
     public void requireUsable() throws IOException, InterruptedException {
         if (!isLocal() && !ask(List.of("echo", "ready")).equals("ready")) {
             throw new IOException(
-                    "the login %s prints text of its own, which would damage copied data. Make its profile silent without a terminal"
+                    "the ssh session of %s prints text of its own, which would damage copied data. Make its profile silent without a terminal"
                             .formatted(destination));
         }
         Output context = docker("context", "inspect", "--format={{.Endpoints.docker.Host}}");

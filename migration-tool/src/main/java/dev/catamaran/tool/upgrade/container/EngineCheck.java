@@ -343,7 +343,7 @@ public abstract class EngineCheck {
     }
 
     protected void notePinned(String tag) {
-        notes.add("The running image is kept as " + tag + ", for the way back.");
+        notes.add("The running image is kept as " + tag + ", for a rollback.");
     }
 
     private void badImage(String evidence, String remedy) {

@@ -54,7 +54,7 @@ public record NewFile(String text, List<String> nodes, List<String> notes) {
         } catch (InvalidFileException e) {
             String withoutThen =
                     "leave out --then, and name 3.x as the target if catamaran plan shows a direct"
-                            + " way";
+                            + " upgrade";
             String remedy = more.isEmpty() ? Finding.OTHER_WAYS : withoutThen;
             findings.add(Finding.of("", "unsupported", e, remedy));
         }

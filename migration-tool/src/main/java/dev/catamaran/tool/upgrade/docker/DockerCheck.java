@@ -227,7 +227,7 @@ final class DockerCheck extends EngineCheck {
             return;
         }
         Output made = engine.attempt(copy.createCommand(), copy.createInput());
-        String failure = "a copy of %s cannot be made: %s".formatted(container, made.error());
+        String failure = "a copy of %s cannot be created: %s".formatted(container, made.error());
         Container read = engine.container(copy.name()).orElseThrow(() -> new IOException(failure));
         engine.ask(List.of("docker", "rm", read.id()));
         Set<String> lost = RunOptions.lostIn(read, container);
@@ -252,7 +252,7 @@ final class DockerCheck extends EngineCheck {
                 volume = "%s-data-%.8s".formatted(container.name(), container.id());
                 notes.add(
                         CheckResult.DEPLOYMENT
-                                + "%s: its container keeps no data, so the records move to the volume %s."
+                                + "%s: its container keeps no data, so the driver moves the data to the volume %s."
                                         .formatted(address, volume));
             }
             new SavedContainer(

@@ -365,7 +365,7 @@ public final class DockerPlatform extends EnginePlatform {
             saved.write(name(address) + ".sh", line + "\n");
             line = "sh " + Bash.quoted(saved.folder().resolve(name(address) + ".sh").toString());
         }
-        return "to make its container again, use this in place of your old line: " + line;
+        return "to create its container again, use this in place of your old line: " + line;
     }
 
     @Override

@@ -322,7 +322,7 @@ public record Admission(
     private void refuseOtherDrivers() throws StepFailedException {
         if (!takeOver) {
             refuse(
-                    "another driver has this cluster",
+                    "another driver has locked this cluster",
                     observer.otherDrivers(unfinished.map(Unfinished::id).orElse("")));
         }
     }

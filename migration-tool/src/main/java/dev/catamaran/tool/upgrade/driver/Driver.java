@@ -164,7 +164,7 @@ public final class Driver {
             if (!job.progress().done().isEmpty()) {
                 timeline.record(
                         Event.Kind.RESUMED,
-                        "a new run goes on; between runs the cluster is not watched");
+                        "a new run resumed the job; between runs the cluster is not watched");
             }
             if (options.takeOver()) {
                 canaries.takeOver();
@@ -265,7 +265,7 @@ public final class Driver {
         } catch (StepFailedException | IOException e) {
             return stop(
                     Outcome.FAILED,
-                    "%s\nThe undo failed too, and the next run goes on with it: %s"
+                    "%s\nThe undo failed too, and the next run resumes the undo: %s"
                             .formatted(cause, e.getMessage()));
         } catch (InterruptedException e) {
             return interrupted(cause + "\n");
@@ -277,7 +277,7 @@ public final class Driver {
         return stop(
                 Outcome.INTERRUPTED,
                 before
-                        + "the driver was told to end"
+                        + "the driver was told to stop"
                         + (unmet.isEmpty() ? "" : " while it waited for " + unmet));
     }
 
@@ -358,7 +358,9 @@ public final class Driver {
         } catch (StepFailedException e) {
             throw new StepFailedException.UndoWouldNotHelp(
                     e.getMessage()
-                            + "\nThe server has passed its gate. Repair the hook, and go on");
+                            + "\n"
+                            + "The server has passed its gate. Repair the hook, and run the command"
+                            + " again");
         }
     }
 
@@ -542,7 +544,7 @@ public final class Driver {
             }
         }
         observer.awaitState(
-                "the way back to be verified",
+                "the members to verify the 1.x files for a rollback",
                 cluster -> {
                     List<String> problems = new ArrayList<>(cluster.wayBackProblems());
                     problems.addAll(cluster.membersNotIn(Set.of(Phase.JRAFT, Phase.FINALIZED)));

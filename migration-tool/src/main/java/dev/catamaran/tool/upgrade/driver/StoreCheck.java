@@ -68,8 +68,8 @@ public final class StoreCheck {
         Optional<Content> after = before.isEmpty() || stores.isEmpty() ? Optional.empty() : read();
         if (!unreadable.isEmpty()) {
             String remedy =
-                    "give the driver an admin's login. To upgrade without comparing configs"
-                            + " and users, add --accept "
+                    "give the driver an administrator's credentials. To upgrade without comparing"
+                            + " configs and users, add --accept "
                             + Content.CHANGED;
             Finding finding = new Finding(server, "content-unreadable", unreadable.get(0), remedy);
             return unlessAccepted(Content.CHANGED, List.of(finding));

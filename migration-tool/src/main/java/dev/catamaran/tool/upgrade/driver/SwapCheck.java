@@ -56,7 +56,8 @@ record SwapCheck(Observer observer, Duration limit, Set<String> accepted) {
                     return List.of();
                 };
         for (String failure : observer.poll("the servers' data", limit, reading)) {
-            String remedy = "give the driver an admin's login, and run the check again";
+            String remedy =
+                    "give the driver an administrator's credentials, and run the check again";
             findings.add(new Finding("", "cluster-unreadable", failure, remedy));
         }
         return CheckResult.of(findings).and(read.get(0));

@@ -56,7 +56,7 @@ public record UpgradeCheck(Observer observer, Platform platform) {
                 };
         for (String problem : observer.poll("a healthy cluster", limit, health)) {
             String remedy =
-                    "correct the file or the login, or repair what catamaran doctor reports";
+                    "correct the file or the credentials, or repair what catamaran doctor reports";
             findings.add(new Finding("", "cluster-unhealthy", problem, remedy));
         }
         ClusterState cluster = states.get(0);
@@ -70,7 +70,7 @@ public record UpgradeCheck(Observer observer, Platform platform) {
             String check = readable ? "records-differ" : "cluster-unreadable";
             String remedy =
                     !readable
-                            ? "give the driver an admin's login"
+                            ? "give the driver an administrator's credentials"
                             : "compare the nodes with catamaran verify, and register what"
                                     + " is missing again; where a node lacks a whole service,"
                                     + " save that service again";

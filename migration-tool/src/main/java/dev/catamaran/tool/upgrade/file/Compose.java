@@ -39,7 +39,7 @@ public record Compose(
             YamlValue named = item.required("service");
             String service = named.text(NAME, "the name of its service");
             if (services.containsValue(service)) {
-                throw named.wrong(service + " is another node's service. Each stands once.");
+                throw named.wrong(service + " is another node's service. List each only once.");
             }
             services.put(nodes.get(services.size()).address(), service);
         }

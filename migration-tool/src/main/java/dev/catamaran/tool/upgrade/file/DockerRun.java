@@ -37,7 +37,7 @@ public record DockerRun(
                             ssh == null ? "" : ssh.text(HostsReader.SSH, HostsReader.SSH_HINT));
             if (containers.containsValue(location)) {
                 throw named.wrong(
-                        location.name + " is another node's container. Each stands once.");
+                        location.name + " is another node's container. List each only once.");
             }
             containers.put(nodes.get(containers.size()).address(), location);
         }

@@ -101,7 +101,7 @@ public final class UpgradeFileReader {
         if (deployment.isEmpty() && way != Way.STAGED) {
             throw root.required("way")
                     .wrong(
-                            "your own commands serve only the staged way. Write the file with"
+                            "your own commands serve only the staged upgrade. Write the file with"
                                     + " catamaran upgrade init --ssh, --compose or --statefulset.");
         }
         if (deployment.isEmpty()) {
@@ -195,7 +195,7 @@ public final class UpgradeFileReader {
             YamlValue value = keys.get(owner.getKey());
             if (value != null && owner.getValue() != way) {
                 throw value.wrong(
-                        "this key belongs to way: %s. Remove it, or set that way."
+                        "this key belongs to way: %s. Remove the key, or change way."
                                 .formatted(owner.getValue().key()));
             }
         }
@@ -273,7 +273,8 @@ public final class UpgradeFileReader {
     private static Optional<Node> companion(YamlValue root, List<Node> nodes)
             throws InvalidFileException {
         String advice =
-                "Give its address, or none if the cluster uses neither configuration nor logins.";
+                "Give its address, or none if the cluster uses neither configuration nor"
+                        + " authentication.";
         YamlValue value = root.required("companion", advice);
         boolean none = !value.isMap() && value.text().equalsIgnoreCase("none");
         return none ? Optional.empty() : Optional.of(node(value, nodes));
@@ -293,7 +294,7 @@ public final class UpgradeFileReader {
         }
         String address = member.get().toString();
         if (others.stream().anyMatch(other -> other.address().equals(address))) {
-            throw written.wrong(address + " is a node already. Each address stands once.");
+            throw written.wrong(address + " is a node already. List each address only once.");
         }
         Map<String, String> variables = new HashMap<>();
         for (Map.Entry<String, YamlValue> key : keys.entrySet()) {

@@ -55,7 +55,7 @@ public record Canaries(Observer observer, String jobId, String host) {
     public void requireNoOtherDriver() throws StepFailedException {
         List<String> others = observer.otherDrivers(jobId);
         if (!others.isEmpty()) {
-            throw new StepFailedException("another driver has this cluster", others);
+            throw new StepFailedException("another driver has locked this cluster", others);
         }
     }
 

@@ -176,7 +176,7 @@ public record ContentGate(Observer observer, RunningJob job, Step step, Set<Stri
                         .read(Saved.CONTENT)
                         .filter(any -> step.kind() != Step.Kind.ROLL_BACK || step.number() == 1);
         return observer.poll(
-                "the default namespace to be carried back",
+                "the configs of the default namespace to be copied back",
                 READ_LIMIT,
                 () -> client().repairDefaultNamespace(node, lastSeen));
     }
@@ -299,7 +299,7 @@ public record ContentGate(Observer observer, RunningJob job, Step step, Set<Stri
             throws IOException {
         StepFailedException failure =
                 new StepFailedException(
-                        "the content at " + node + " is not what it was", List.copyOf(differences));
+                        "the content at " + node + " has changed", List.copyOf(differences));
         Optional<String> peer = observer.file().peersOf(node).stream().findFirst();
         return peer.isPresent()
                         && compare(before, peer.get(), config -> false).differences().isEmpty()
@@ -307,7 +307,7 @@ public record ContentGate(Observer observer, RunningJob job, Step step, Set<Stri
                         failure.getMessage()
                                 + "\nThe other servers have it. Compare their database settings")
                 : new StepFailedException.UndoWouldNotHelp(
-                        "%s\nRestore it from the backup that the report names, and go on. If your operators made these changes, add --accept %s"
+                        "%s\nRestore that content from the backup that the report names, and run the command again. If your operators made these changes, add --accept %s"
                                 .formatted(failure.getMessage(), Content.CHANGED));
     }
 }

@@ -68,7 +68,7 @@ public record EditGate(Observer observer, RunningJob job, Set<String> accepted) 
     }
 
     private static String lossMessage(List<String> lost) {
-        return "weights, offline flags or service settings have returned to their defaults:\n  %s\nTo put these values back and go on, repeat the command with --restore-edits. If your operators or applications changed them, add --accept %s instead"
+        return "weights, offline flags or service settings have returned to their defaults:\n  %s\nTo restore these values and continue, repeat the command with --restore-edits. If your operators or applications changed them, add --accept %s instead"
                 .formatted(String.join("\n  ", lost), Edits.CHANGED);
     }
 

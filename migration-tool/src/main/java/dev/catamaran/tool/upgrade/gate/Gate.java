@@ -252,7 +252,8 @@ public final class Gate {
                             + departures.describeEmptied()
                             + "\n"
                             + "If their applications still run, read their logs for refused"
-                            + " registrations. If they have ended, go on with --accept-missing");
+                            + " registrations. If they were stopped on purpose, run the command"
+                            + " again with --accept-missing");
         }
         return departures;
     }

@@ -156,7 +156,7 @@ final class HostFindings {
                 < Math.min(facts.number("open-files"), AMPLE_OPEN_FILES)) {
             all.add(
                     "open-files",
-                    "Nacos may open %d files, and a server that this login starts only %d"
+                    "Nacos may open %d files, and a server that this ssh user starts only %d"
                             .formatted(
                                     facts.number("open-files"), facts.number("login-open-files")),
                     "raise nofile for %s in /etc/security/limits.conf, allow sudo, or add --accept open-files"
@@ -248,7 +248,7 @@ final class HostFindings {
         String evidence =
                 "a program listens at the port for the console of Nacos 3.x, by default 8080";
         String remedy =
-                "end that program, or set nacos.console.port in conf/application.properties of the"
+                "stop that program, or set nacos.console.port in conf/application.properties of the"
                         + " old home";
         return new Finding(host.address(), "port-in-use", evidence, remedy)
                 .when(facts.is("console-port-taken") && !facts.is("runs-nacos2"));

@@ -216,8 +216,8 @@ record HostsCheck(
                 "ssh",
                 "ssh %s fails: %s".formatted(destination, output.error()),
                 output.exitCode() != Ssh.NOT_CONNECTED
-                        ? "the node needs Linux, bash and a login that may run them"
-                        : "make that login work without a question: a running sshd, a key or an"
+                        ? "the node needs Linux, and an ssh user who may run bash"
+                        : "make ssh work without a prompt. That needs a running sshd, a key or an"
                                 + " agent, and a known host key");
     }
 

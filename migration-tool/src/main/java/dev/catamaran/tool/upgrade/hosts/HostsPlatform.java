@@ -135,7 +135,7 @@ public final class HostsPlatform implements ServerControl {
     @Override
     public String releaseIn(String artifact) throws IOException {
         Path archive = context.directory().resolve(artifact);
-        String problem = archive + " is missing, or is no whole archive of Nacos";
+        String problem = archive + " is missing, or is not a complete archive of Nacos";
         return Nacos2Archive.release(archive, false, new ArrayList<>())
                 .orElseThrow(() -> new IOException(problem));
     }

@@ -43,7 +43,7 @@ final class Nacos2Archive {
                                 .orElse("has no Nacos server as FOLDER/" + ServerJar.PATH);
             }
         } catch (IOException e) {
-            fault = "is no whole .tar.gz file";
+            fault = "is not a complete .tar.gz file";
         }
         String remedy =
                 staged

@@ -125,8 +125,8 @@ final class PortsCheck {
             String evidence =
                     "the next server%s needs %s, where a program listens".formatted(also, needed);
             String remedy =
-                    "end that program; for a port of the companion, give the companion"
-                            + " another address";
+                    "stop that program; for a port of the companion, give the companion another"
+                            + " address";
             findings.add(new Finding(address, "port-in-use", evidence, remedy));
         }
         List<String> blocked = new ArrayList<>(answer.unreachable());

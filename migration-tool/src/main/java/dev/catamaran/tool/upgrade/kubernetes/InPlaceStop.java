@@ -27,7 +27,7 @@ record InPlaceStop(ApiClient api, Waiter waiter, int servers, Consumer<String> l
     /** The caller must delete the pod afterwards. A single server has no peers to wait for. */
     void stop(Pod pod, String container) throws IOException, InterruptedException {
         if (servers > 1 && (hasStopped(pod, container) || invalidateImage(pod, container))) {
-            log.accept("  waiting until Nacos takes the stopped server for down");
+            log.accept("  waiting until Nacos marks the stopped server as down");
             // the server answers for as long as a preStop hook runs
             waiter.until(
                     "the server in %s to end".formatted(pod.name()),

@@ -126,7 +126,7 @@ public final class JobLauncher {
         try {
             return follow();
         } catch (IOException e) {
-            throw new IOException(e.getMessage() + ". The same command goes on from there", e);
+            throw new IOException(e.getMessage() + ". Run the same command to resume", e);
         }
     }
 
@@ -138,7 +138,7 @@ public final class JobLauncher {
         }
         String running = job.at("/metadata/annotations").path(DriverJob.ARGUMENTS).asString("");
         if (running.isEmpty()) {
-            String evidence = "the driver adds a Job " + name + ", and there is one";
+            String evidence = "the driver adds a Job " + name + ", but one of that name exists";
             throw refusal("job-exists", evidence, "remove or rename yours");
         }
         if (running.equals(arguments) && !hasEnded(job)) {
@@ -179,7 +179,7 @@ public final class JobLauncher {
         if (job.isTakenForServer(own)) {
             throw refusal(
                     "driver-pod",
-                    "with pod-labels, the driver's pods would be taken for servers",
+                    "with pod-labels, the driver's pods would be selected as servers",
                     "leave out the labels that the workload and its Services select, in " + source);
         }
         for (TargetPlugins plugins : List.of(file.plugins(), file.thenPlugins())) {
@@ -219,7 +219,8 @@ public final class JobLauncher {
             }
         } catch (IOException e) {
             remove();
-            String why = "the driver's pod or claim is not admitted: " + e.getMessage();
+            String why =
+                    "the driver's pod or PersistentVolumeClaim is not admitted: " + e.getMessage();
             throw refusal("driver-pod", why, "raise that quota, or let the policy allow it");
         }
         kubectl.apply(List.of(driver), false);

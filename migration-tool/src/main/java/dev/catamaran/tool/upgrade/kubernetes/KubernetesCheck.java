@@ -102,14 +102,14 @@ final class KubernetesCheck {
         }
         if (!workload.keepsData() && file.way() == Way.ROLLING) {
             notes.add(
-                    "No claim keeps the servers' data, so each new pod takes the records from the"
-                            + " leader.");
+                    "No PersistentVolumeClaim holds the servers' data, so each new pod takes the"
+                            + " records from the leader.");
         } else if (!workload.keepsData() && staged) {
             notes.add(
                     CheckResult.DEPLOYMENT
-                            + "No claim keeps the servers' data. The driver carries it from pod to"
-                            + " pod, and Nacos 2.x gets an emptyDir: as before, the records are"
-                            + " lost if all pods are deleted together.");
+                            + "No PersistentVolumeClaim holds the servers' data. The driver carries"
+                            + " it from pod to pod, and Nacos 2.x gets an emptyDir: as before, the"
+                            + " records are lost if all pods are deleted together.");
         }
         // a faulty reading must not replace the one that the members were started from
         boolean sound = ContainerSettings.areSound(settings.values());
@@ -201,7 +201,8 @@ final class KubernetesCheck {
             Optional<String> spec = api.find(kind, name).map(one -> one.path("spec").toString());
             if (spec.isPresent() && !spec.get().contains(PodTemplates.HELPER_LABEL)) {
                 String evidence =
-                        "the driver adds a %s %s, and there is one".formatted(kind.title, name);
+                        "the driver adds a %s %s, but one of that name exists"
+                                .formatted(kind.title, name);
                 add("", "service-exists", evidence, "remove or rename yours");
             }
         }

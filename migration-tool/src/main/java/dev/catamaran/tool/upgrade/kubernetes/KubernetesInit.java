@@ -65,7 +65,7 @@ public record KubernetesInit(
         JsonNode set = kubectl.get(kind, name);
         if (kubectl.has(Kind.DISRUPTION_BUDGET, new ObjectNames(name).upgrade())) {
             String evidence = "the driver has changed this " + kind.title + " already";
-            String remedy = "go on with the upgrade file that it began with";
+            String remedy = "use the upgrade file with which that upgrade began";
             findings.add(new Finding("", "begun", evidence, remedy));
             return "";
         }

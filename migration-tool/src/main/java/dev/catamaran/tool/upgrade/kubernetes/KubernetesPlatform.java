@@ -435,7 +435,7 @@ public final class KubernetesPlatform implements ServerControl {
         List<String> left = new ArrayList<>();
         String name = new ObjectNames(target.workload()).upgrade();
         left.add(
-                "The claim %s holds the journal, the backups and the saved settings with their secrets. Delete it when you need them no more."
+                "The PersistentVolumeClaim %s holds the journal, the backups and the saved settings with their secrets. Delete it when you no longer need them."
                         .formatted(name));
         try {
             String chart = FinalFiles.chartWarning(parts().workload()).orElse("");
@@ -479,7 +479,7 @@ public final class KubernetesPlatform implements ServerControl {
                     + " drains. Apply nothing to it until the upgrade or a rollback has ended.";
         }
         if (with.pods().all().stream().anyMatch(Pod::hasAddedClaim)) {
-            return "The server's data is on the claim %s now. Keep its mount in your manifest."
+            return "The server's data is now on the PersistentVolumeClaim %s. Keep its mount in your manifest."
                     .formatted(with.set().templates().names().data());
         }
         return with.pods().all().stream().anyMatch(Pod::isTransitional)

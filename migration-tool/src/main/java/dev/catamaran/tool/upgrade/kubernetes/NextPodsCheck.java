@@ -111,13 +111,13 @@ final class NextPodsCheck {
         if (ImageName.floats(Json.text(workload.nacos(), "/image"))) {
             workload = WorkloadEdits.withPinnedImage(workload, running);
             String pinned = Json.text(workload.nacos(), "/image");
-            notes.add("The way back uses the running image, as %s.".formatted(pinned));
+            notes.add("A rollback uses the running image, as %s.".formatted(pinned));
         }
         if (workload.isSingleServer() && !workload.keepsData()) {
             workload = WorkloadEdits.withClaim(workload, templates().names().data());
             notes.add(
                     CheckResult.DEPLOYMENT
-                            + "No claim keeps the server's data, so it moves to the new claim %s."
+                            + "No PersistentVolumeClaim holds the server's data, so the driver moves the data to the new claim %s."
                                     .formatted(templates().names().data()));
             FinalFiles.chartWarning(workload)
                     .map(CheckResult.DEPLOYMENT::concat)
@@ -353,7 +353,7 @@ final class NextPodsCheck {
         Optional<JsonNode> existing = api.find(Kind.CLAIM, name);
         if (existing.filter(claim -> !PodTemplates.isHelper(claim)).isPresent()) {
             String label = PodTemplates.HELPER_LABEL + "=" + workload.name();
-            String evidence = "the driver adds a claim " + name + ", and there is one";
+            String evidence = "the driver adds a claim " + name + ", but one of that name exists";
             add("no-claim", evidence, "if it is meant for this server, label it " + label);
             return;
         }
@@ -370,7 +370,8 @@ final class NextPodsCheck {
             }
             add(
                     "no-claim",
-                    "the server's data needs a claim, and none can be had: " + e.getMessage(),
+                    "the server's data needs a PersistentVolumeClaim, and none can be created: "
+                            + e.getMessage(),
                     "correct storage-class or storage-size in the file, or provide a"
                             + " PersistentVolume");
         }

@@ -129,7 +129,7 @@ final class PodControl {
             data.saveStopped(name);
         }
         if (!mayStay(pod, renew) && othersRunNacos1(name) && !former.retire(pod)) {
-            log.accept("  waiting until Nacos takes the stopped server for down");
+            log.accept("  waiting until Nacos marks the stopped server as down");
             long end = began + refusalTime(templates().addresses().size()).toMillis();
             waiter.ticker().pause(Duration.ofMillis(Math.max(0, end - waiter.ticker().nowMs())));
         }

@@ -37,7 +37,7 @@ final class QuotaRoom {
                 double total = amount(quota.at("/status/used").path(resource)) + more;
                 if (more > 0 && total > amount(hard) + 1e-6) {
                     String evidence =
-                            "the ResourceQuota %s allows %s of %s, so a pod of the upgrade could not be made"
+                            "the ResourceQuota %s allows %s of %s, so a pod of the upgrade could not be created"
                                     .formatted(Json.name(quota), hard.asString(), resource);
                     String remedy =
                             "raise it to " + text(resource, total) + " until the upgrade has ended";

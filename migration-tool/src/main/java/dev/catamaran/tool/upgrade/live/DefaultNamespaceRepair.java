@@ -64,7 +64,9 @@ record DefaultNamespaceRepair(ConfigClient client, Optional<Content> lastSeen) {
                     deleteIfDeletedAt3x(key);
                 }
             } catch (IOException e) {
-                failures.add("config %s was not carried back: %s".formatted(key, e.getMessage()));
+                failures.add(
+                        "config %s was not copied back for the earlier release: %s"
+                                .formatted(key, e.getMessage()));
             }
         }
         return failures;

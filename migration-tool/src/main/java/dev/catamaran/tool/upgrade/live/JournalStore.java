@@ -65,7 +65,10 @@ record JournalStore(
             return newest(job, folder).map(json -> JSON.treeToValue(json, JobProgress.class));
         } catch (JacksonException e) {
             throw new IOException(
-                    "job " + job.id() + " was written by another version. Go on with that one", e);
+                    "job "
+                            + job.id()
+                            + " was written by another version. Resume the job with that version",
+                    e);
         }
     }
 
@@ -137,7 +140,7 @@ record JournalStore(
         } catch (NoSuchFileException e) {
             return Optional.empty();
         } catch (JacksonException e) {
-            throw new IOException(file + " is damaged. Go on with --take-over", e);
+            throw new IOException(file + " is damaged. Run the command again with --take-over", e);
         }
     }
 

@@ -143,7 +143,7 @@ record NodeReader(
     private NodeState nacos(Software software, String version) throws IOException {
         List<String> problems = new ArrayList<>(namingProblems());
         Node self =
-                cluster().self().orElseThrow(() -> new IOException("it tells nothing of itself"));
+                cluster().self().orElseThrow(() -> new IOException("it does not report its state"));
         Map<String, String> leaders = new TreeMap<>();
         for (Map.Entry<String, ClusterApi.Group> group : self.groups().entrySet()) {
             Optional<Member> leader = group.getValue().leader().flatMap(Member::ofRaft);

@@ -88,8 +88,8 @@ public record UpgradeJob(Observer observer, Path source, Path folders, String ve
 
     private static StepFailedException held(Job job) {
         return new StepFailedException(
-                ("another driver has this cluster: job %s, run by %s. If that process is dead, try"
-                                + " again after %s")
+                ("another driver has locked this cluster: job %s, run by %s. If that process is"
+                                + " dead, try again after %s")
                         .formatted(
                                 job.id(),
                                 job.claim().worker(),

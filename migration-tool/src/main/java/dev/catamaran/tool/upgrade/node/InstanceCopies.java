@@ -104,7 +104,7 @@ final class InstanceCopies {
                         Map.of());
         Map<InstanceKey, String> control = differences(trial, List.of(plain));
         if (!control.isEmpty()) {
-            return "No instance was compared, because the trial takes not even a plain one: %s."
+            return "No instance was compared, because the trial server refuses even a plain instance: %s."
                     .formatted(String.join("", control.values()));
         }
         List<InstanceRecord> tried = originals.stream().limit(LIMIT).toList();
@@ -113,7 +113,7 @@ final class InstanceCopies {
             List<String> lines = new ArrayList<>();
             differences.forEach((key, how) -> lines.add("\n  " + key + ": " + how));
             throw new Replay.AnswersDifferException(
-                    "it does not take these instances as the running server does:%s\nChange what their applications register, and run again with --take-over. If they do not matter, add --accept %s"
+                    "the target does not register these instances as the running server does:%s\nChange what their applications register, and run again with --take-over. If they do not matter, add --accept %s"
                             .formatted(
                                     String.join("", lines.subList(0, Math.min(20, lines.size()))),
                                     Replay.ANSWERS_DIFFER));

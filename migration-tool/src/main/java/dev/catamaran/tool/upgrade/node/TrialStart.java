@@ -82,8 +82,8 @@ public record TrialStart(
             Credentials login = copy.hasLogins() ? admin.read() : Credentials.NONE;
             if (copy.hasLogins() && login.isNone()) {
                 throw new IOException(
-                        "logins are on. Give an admin's name and password on two lines of standard"
-                                + " input.");
+                        "authentication is enabled. Pass an administrator's name and password on"
+                                + " two lines of standard input.");
             }
             TrialComparison comparison =
                     TrialComparison.begin(
@@ -179,7 +179,9 @@ public record TrialStart(
             try {
                 awaitContent(server, config, content);
                 if (!login.isNone() && !anonymous.probe(config.reading()).isForbidden()) {
-                    throw new IOException("logins are on, but it did not refuse an anonymous read");
+                    throw new IOException(
+                            "authentication is enabled, but the trial server did not refuse an"
+                                    + " anonymous read");
                 }
             } finally {
                 deleted = server.call(config.removal());

@@ -12,9 +12,12 @@ import java.util.Optional;
  */
 public record Finding(String node, String check, String evidence, String remedy) {
 
-    /**
-     * The remedy for a set-up that the driver cannot manage. It holds in every way of upgrading.
-     */
+    /** Tests run with assertions, so none of them can see a finding that the manual lacks. */
+    public Finding {
+        assert FindingCatalogue.contains(check) : "add " + check + " to findings.txt";
+    }
+
+    /** The remedy for a set-up that the driver cannot manage, whatever the strategy. */
     public static final String OTHER_WAYS =
             "start the target beside it, and move there with catamaran migrate --include all and"
                 + " catamaran bridge. Only a cluster of 1.x can also be upgraded with commands of"

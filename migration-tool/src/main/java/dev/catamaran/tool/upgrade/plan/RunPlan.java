@@ -26,10 +26,10 @@ public record RunPlan(UpgradeFile file, List<Step> steps, boolean restarted) {
         String plan =
                 from.equals("Nacos " + target) || from.equals(Software.NONE.title())
                         ? "Plan: finish the upgrade to Nacos " + to
-                        : "Plan: from %s to Nacos %s, the %s way"
+                        : "Plan: from %s to Nacos %s, with the %s strategy"
                                 .formatted(from, to, file.way().key());
         List<String> lines = linesAfter(plan);
-        lines.add("  Way back: " + wayBack());
+        lines.add("  Rollback: " + wayBack());
         String then =
                 "  Then:     a second job goes on to %s, with one more restart of each server";
         file.then().ifPresent(next -> lines.add(then.formatted(next)));
@@ -99,7 +99,7 @@ public record RunPlan(UpgradeFile file, List<Step> steps, boolean restarted) {
             return "no server answers for a minute or two; applications keep their cached lists and"
                     + " configs";
         }
-        return "reads go on; writes may %s for some seconds at each stop"
+        return "reads continue; writes may %s for some seconds at each stop"
                         .formatted(file.delayWrites() ? "wait or fail" : "fail")
                 + (steps.stream().anyMatch(step -> step.kind() == Kind.CATAMARAN)
                         ? ", and persistent ones wait 15 s or more at the last Nacos 1.x server"
@@ -108,12 +108,15 @@ public record RunPlan(UpgradeFile file, List<Step> steps, boolean restarted) {
 
     private String wayBack() {
         if (file.way() == Way.SINGLE) {
-            return "also after the upgrade, until a cleanup removes the old release";
+            return "possible even after the upgrade, until a cleanup removes the old release";
         }
         return steps.stream()
                 .filter(step -> step.kind() == Kind.FINALIZED || step.kind() == Kind.LAST_ROLL)
                 .findFirst()
-                .map(step -> "up to the step %s, which needs your yes".formatted(step.name()))
-                .orElse("none; the last point of return has been passed");
+                .map(
+                        step ->
+                                "possible until the step %s, which asks for your confirmation"
+                                        .formatted(step.name()))
+                .orElse("no longer possible");
     }
 }

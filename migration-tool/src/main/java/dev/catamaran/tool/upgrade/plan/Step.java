@@ -35,20 +35,20 @@ public record Step(Kind kind, int number, String from, String to) {
 
     /** The kinds of step, those of an upgrade in their order. */
     public enum Kind {
-        PREFLIGHT("check the nodes, and mark the cluster as taken by this job"),
-        BACKUP("export the persistent records and back up the database"),
-        EXPORT("export the persistent records, and the configs through the API"),
-        SCHEMA("add to the database what Nacos 2.x needs"),
+        PREFLIGHT("check the servers, and lock the cluster for this job"),
+        BACKUP("export the persistent services and instances, and back up the database"),
+        EXPORT("export the persistent services and instances, and the configs"),
+        SCHEMA("add the tables and columns that Nacos 2.x needs"),
         COMPANION("start the companion"),
-        PROVE("start each node's Nacos 2.x once, apart from the cluster"),
+        PROVE("start Nacos 2.x as a trial with each server's settings, outside the cluster"),
         CATAMARAN("replace a Nacos 1.x server with a member, the leader last"),
-        MIRRORING("start the mirror into the 2.x store"),
+        MIRRORING("start copying every write into the 2.x store"),
         JRAFT("switch writes to the 2.x store"),
-        SOAK("watch the cluster in JRAFT, and verify the way back"),
-        FINALIZED("end the 1.x store; there is no rollback after this"),
+        SOAK("watch the cluster on the 2.x store, and verify that a rollback is possible"),
+        FINALIZED("close the 1.x store; you cannot roll back after this"),
         NACOS2("replace a member with a Nacos 2.x server, the leader last"),
         STOP_COMPANION("stop the companion"),
-        COMPARE("compare the records with those of the backup"),
+        COMPARE("compare the persistent services and instances with the backup"),
         BACK_TO_MIRRORING("roll back: switch writes back to the 1.x store"),
         BACK_TO_LEGACY("roll back: stop the mirror"),
         NACOS1("roll back: put Nacos 1.x back on one node"),
@@ -56,16 +56,16 @@ public record Step(Kind kind, int number, String from, String to) {
                 "roll back: stop all members, copy the leader's records to every home, start Nacos"
                         + " 1.x"),
         DOUBLE_WRITE(
-                "compare the 1.x and the 2.x store, and close the double write; there is no way"
-                        + " back to the 1.x store after this"),
+                "compare the 1.x and the 2.x store, and close the double write; you cannot return"
+                        + " to the 1.x store after this"),
         ROLL("replace a server of %1$s with %2$s, the leader last"),
         LAST_ROLL(
-                "replace the last server of %1$s with %2$s; there is no way back to %1$s after"
+                "replace the last server of %1$s with %2$s; you cannot roll back to %1$s after"
                         + " this"),
         REBALANCE("even out the clients' gRPC connections"),
         REPLACE("stop Nacos %1$s, convert a copy of its data, and start %2$s"),
         ROLL_BACK("roll back: put Nacos %1$s back on one node"),
-        RETURN("roll back: stop Nacos %2$s, and start the old server with what that has stored"),
+        RETURN("roll back: stop Nacos %2$s, and start the old server with the current data"),
         RESTART("restart a server, the leader last");
 
         private final String title;

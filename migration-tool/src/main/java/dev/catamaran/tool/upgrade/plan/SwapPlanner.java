@@ -78,7 +78,7 @@ public final class SwapPlanner {
                     : noWay(
                             "the server runs in cluster mode",
                             "write the file again with catamaran upgrade init; for a cluster of"
-                                    + " one, take the parallel way of catamaran plan");
+                                    + " one, use parallel clusters, as catamaran plan describes");
         }
         if (Method.of(false, run.from()) != Method.ROLLING
                 || !cluster.running(Software.CATAMARAN).isEmpty()) {

@@ -74,7 +74,7 @@ public record NodeSettings(
                 }
             }
         }
-        difference(nodes, "login switch", NodeSettings::logins).ifPresent(findings::add);
+        difference(nodes, "authentication setting", NodeSettings::logins).ifPresent(findings::add);
         Set<String> names = new TreeSet<>();
         nodes.values().forEach(node -> names.addAll(node.digests.keySet()));
         for (String name : names) {
@@ -83,8 +83,10 @@ public record NodeSettings(
         }
         boolean logins = nodes.values().stream().anyMatch(NodeSettings::logins);
         if (logins && !hasLogin) {
-            String evidence = "logins are on, and the driver has none";
-            String remedy = "set CATAMARAN_FROM_USER and CATAMARAN_FROM_PASSWORD to an admin's";
+            String evidence = "authentication is enabled, and the driver has no credentials";
+            String remedy =
+                    "set CATAMARAN_FROM_USER and CATAMARAN_FROM_PASSWORD to an administrator's name"
+                            + " and password";
             findings.add(new Finding("", "login-missing", evidence, remedy));
         }
         if (toNacos3
@@ -92,18 +94,22 @@ public record NodeSettings(
                 && nodes.values().stream()
                         .anyMatch(node -> Nacos3Settings.followsLoginSwitch(node.settings))) {
             String open =
-                    "logins are off, so the admin API and the console of Nacos 3.x ask for none,"
-                            + " unlike a stock installation's";
+                    "authentication is disabled, so the admin API and the console of Nacos 3.x will"
+                            + " be open to everyone, although a stock installation protects them";
             if (accepted.contains(OPEN_ADMIN_API)) {
-                notes.add(SecurityNotes.PREFIX + open + ". Turning logins on closes both.");
+                notes.add(SecurityNotes.PREFIX + open + ". Enable authentication to protect both.");
             } else {
-                String remedy = "turn logins on first, or add --accept " + OPEN_ADMIN_API;
+                String remedy = "enable authentication first, or add --accept " + OPEN_ADMIN_API;
                 findings.add(new Finding("", OPEN_ADMIN_API, open, remedy));
             }
         }
         List<String> all = new ArrayList<>(notes);
         if (!nodes.isEmpty()) {
-            all.add(0, logins ? "Logins are on, and stay on." : "Logins are off, and stay off.");
+            all.add(
+                    0,
+                    logins
+                            ? "Authentication is enabled, and stays enabled."
+                            : "Authentication is disabled, and stays disabled.");
         }
         boolean derby = nodes.values().stream().anyMatch(node -> Boolean.TRUE.equals(node.derby));
         return new CheckResult(

@@ -106,7 +106,7 @@ final class RunSummary {
                                 event.text().isEmpty()
                                         ? "every instance is back, or was redeployed"
                                         : event.text())
-                .reduce("no gate has compared the instances yet", (earlier, later) -> later);
+                .reduce("the instances have not been compared yet", (earlier, later) -> later);
     }
 
     private static String lacked(List<Impact> impacts) {
@@ -134,11 +134,11 @@ final class RunSummary {
             case UPGRADED -> "check your applications, and read \"What remains\" in the report.";
             case ROLLED_BACK -> "check your applications. The same file can begin another upgrade.";
             case RESTARTED -> "check your applications.";
-            case PAUSED, UNCONFIRMED -> "go on with the job when you are ready.";
-            case INTERRUPTED -> "go on with the job soon, since a server may be stopped.";
+            case PAUSED, UNCONFIRMED -> "resume the job when you are ready.";
+            case INTERRUPTED -> "resume the job soon, since a server may be stopped.";
             case REFUSED, FAILED, UNDONE ->
-                    "remove the cause, and go on. The logs in the job's folder have the raw"
-                            + " errors.";
+                    "remove the cause, and resume the job. The logs in the job's folder have the"
+                            + " raw errors.";
         };
     }
 }

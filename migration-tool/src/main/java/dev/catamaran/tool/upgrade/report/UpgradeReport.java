@@ -65,17 +65,18 @@ public record UpgradeReport(
         String differences = progress.differences().isEmpty() ? "" : " with differences";
         return switch (result.outcome()) {
             case UPGRADED ->
-                    "Upgraded: every node runs %s, and every gate was passed."
+                    "Upgraded: every node runs %s, and every check has passed."
                             .formatted(later(progress));
             case ROLLED_BACK ->
                     "Rolled back%s: every node runs %s.".formatted(differences, earlier(progress));
-            case RESTARTED ->
-                    "Restarted: every server has started anew, and every gate was passed.";
+            case RESTARTED -> "Restarted: every server has restarted, and every check has passed.";
             case PAUSED -> "Paused before " + next + ".";
             case UNCONFIRMED ->
                     progress.target().isEmpty()
-                            ? "Paused in JRAFT: FINALIZED cannot be undone, and needs your yes."
-                            : "Paused before %s, which needs your yes: %s.".formatted(next, title);
+                            ? "Paused in JRAFT: FINALIZED cannot be undone, and needs your"
+                                    + " confirmation."
+                            : "Paused before %s, which needs your confirmation: %s."
+                                    .formatted(next, title);
             case REFUSED -> "Refused before any server was changed.";
             case FAILED -> "Stopped at " + next + ".";
             case UNDONE -> "Stopped at " + next + ", which was undone.";
@@ -138,7 +139,7 @@ public record UpgradeReport(
         if (!result.message().isEmpty()) {
             verdict.add(result.message());
         } else if (!harm().isEmpty()) {
-            verdict.add("There was harm on the way: " + harm().get(0));
+            verdict.add("Applications were affected during the upgrade: " + harm().get(0));
         } else if (result.outcome() == Driver.Outcome.ROLLED_BACK
                 && result.progress().differences().isEmpty()) {
             result.progress().failures().stream()
@@ -179,7 +180,7 @@ public record UpgradeReport(
                         verdict.stream().map(line -> "\n" + escape(line)).collect(joining()),
                         summaryList()
                                 + lanes
-                                + notes(Event.Kind.EXPOSURE, "What the upgrade does not close")
+                                + notes(Event.Kind.EXPOSURE, "Security risks that remain")
                                 + notes(Event.Kind.NOTE, "Notes of the check")
                                 + InstanceChart.html(events),
                         timeline().stream().map(UpgradeReport::html).collect(joining()),

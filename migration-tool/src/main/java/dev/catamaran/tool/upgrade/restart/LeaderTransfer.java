@@ -138,7 +138,7 @@ record LeaderTransfer(Restart restart, Map<String, String> successors) {
                         move(restart, group, successor.get());
                     }
                     return cluster.where(other -> other.leaders().containsValue(node)).stream()
-                            .map(other -> other + " takes it for a leader")
+                            .map(other -> other + " still counts it as a leader")
                             .toList();
                 };
         restart.observer()

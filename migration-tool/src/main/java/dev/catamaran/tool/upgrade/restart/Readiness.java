@@ -89,13 +89,13 @@ final class Readiness {
                     }
                     if (!problems.isEmpty() && restart.job().progress().restarts()) {
                         problems.add(
-                                "Put the old secret back, or turn logins off. To lock applications"
-                                        + " out until they log in again, add --accept "
+                                "Put the old secret back, or disable authentication. To lock"
+                                        + " applications out until they log in again, add --accept "
                                         + SecurityNotes.SECRET_CHANGED);
                     }
                     return problems;
                 };
-        observer.await("the logins of applications to hold", TOKEN_LIMIT, accepted);
+        observer.await("the servers to accept the applications' tokens", TOKEN_LIMIT, accepted);
     }
 
     private static void awaitProbes(Restart restart)

@@ -16,7 +16,7 @@ public interface SettingsControl {
         /** Nacos 1.x logs no reload, and nor does a server with another log level or folder. */
         UNCONFIRMED("logs/nacos.log shows no reload"),
         NOT_RUNNING("no Nacos runs in the home"),
-        SET_BY_OPERATOR("the server has a value of yours"),
+        SET_BY_OPERATOR("you have set that key yourself"),
         NOT_WRITABLE(
                 "conf/application.properties is no plain file that the server's user owns and can"
                         + " write"),

@@ -19,7 +19,8 @@ record Balancers(List<String> words) {
                     + " docs/runbooks/load-balancers.md.";
 
     private static final String UNPROTECTED =
-            "Any clients that come through it are neither kept from a starting server nor delayed."
+            "Clients that use that proxy can reach a starting server, and their writes are not"
+                    + " delayed."
                     + REMEDY;
 
     private List<String> values(String key) {
@@ -47,8 +48,9 @@ record Balancers(List<String> words) {
         for (String proxy : values("proxy")) {
             String effect =
                     proxy.endsWith("=")
-                            ? "The packet filter may take it for a server, because it has no user"
-                                    + " of its own, or one of them is in a container. "
+                            ? "The packet filter may mistake that proxy for a server, because the"
+                                    + " proxy has no user of its own, or because the proxy or Nacos"
+                                    + " runs in a container. "
                                     + UNPROTECTED
                             : "The packet filter recognizes its connections by their user, and"
                                     + " treats them as clients'.";

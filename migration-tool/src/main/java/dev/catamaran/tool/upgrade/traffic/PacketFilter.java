@@ -222,7 +222,7 @@ public final class PacketFilter implements TrafficControl {
                 long seconds = TIMEOUT.toSeconds();
                 notes.add(
                         program.equals(NO_FILTER)
-                                ? "No packet filter can be had for %s, so %s To prevent that, install nftables or iptables, and allow sudo."
+                                ? "No packet filter is available for %s, so %s To prevent that, install nftables or iptables, and allow sudo."
                                         .formatted(address, COST)
                                 : ROUTINE
                                         + "%s rules named catamaran_%d refuse its clients at the ports %d and %d, except applications on this machine and HTTP clients on the servers' hosts. They expire %d s after the driver has died. packet-filter: false turns them off."

@@ -126,7 +126,7 @@ public record Symptom(Kind kind, String node, String subject, String detail) {
             case FAILED_WRITE -> "%s fail through %s (%s)".formatted(subject, node, detail);
             case FAILED_LIST -> "%s lists no instances (%s)".formatted(node, detail);
             case REFUSED_LOGIN ->
-                    "%s refuses the admin's login, and so probably every client's. Compare its token secret and login settings with the others' (%s)"
+                    "%s refuses the administrator's credentials, and so probably those of every client. Compare its token secret and authentication settings with those of the other servers (%s)"
                             .formatted(node, detail);
             case NO_ANSWER -> node + " has stopped answering";
         };

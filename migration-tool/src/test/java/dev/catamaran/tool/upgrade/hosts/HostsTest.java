@@ -313,9 +313,9 @@ script-refuses=1
                 .extracting(Finding::evidence)
                 .containsExactly(
                         "-javaagent (JVM flag) is dropped: no agent",
-                        "the login switch differs between [a, b] and [c]",
+                        "the authentication setting differs between [a, b] and [c]",
                         "the token secret differs between [a, c] and [b]",
-                        "logins are on, and the driver has none");
+                        "authentication is enabled, and the driver has no credentials");
         CheckResult accepted =
                 NodeSettings.judge(
                         Map.of("a", settings(true, "1", lost)), true, false, Set.of("-javaagent"));

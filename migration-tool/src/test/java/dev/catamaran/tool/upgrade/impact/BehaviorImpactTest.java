@@ -184,7 +184,8 @@ class BehaviorImpactTest {
         assertThat(shown("2.2.3", "2.5.2"))
                 .contains("cannot tell", "/index.html")
                 .doesNotContain("/instance/list");
-        assertThat(shown("3.1.1", "3.3.0")).contains("cannot tell", "/instance/list");
+        call("GET /v3/client/ns/instance/list", 200, "curl/8");
+        assertThat(shown("3.2.2", "3.3.0")).contains("cannot tell", "/v3/client/ns/instance/list");
     }
 
     @Test

@@ -90,7 +90,7 @@ class DefaultNamespaceRepairTest {
         assertThat(repair("2.2.3", Optional.empty()))
                 .singleElement()
                 .asString()
-                .contains("shop.txt was not carried back");
+                .contains("shop.txt was not copied back for the earlier release");
     }
 
     private void write(String tenant, String content, boolean copy) {

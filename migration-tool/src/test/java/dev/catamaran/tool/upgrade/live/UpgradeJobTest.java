@@ -76,7 +76,8 @@ class UpgradeJobTest {
                             true,
                             (name, address, step) -> {
                                 assertThatThrownBy(() -> job().unfinished(journal))
-                                        .hasMessageContaining("another driver has this cluster");
+                                        .hasMessageContaining(
+                                                "another driver has locked this cluster");
                                 if (name.key().equals("start-catamaran")) {
                                     throw new StepFailedException("<script>said the node");
                                 }

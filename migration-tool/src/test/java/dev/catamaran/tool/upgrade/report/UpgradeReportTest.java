@@ -57,7 +57,7 @@ class UpgradeReportTest {
         assertThat(html(Outcome.UPGRADED, List.of())).contains("verdict good");
         assertThat(html(Outcome.UPGRADED, HARMED))
                 .doesNotContain("verdict good")
-                .contains("There was harm");
+                .contains("Applications were affected");
         assertThat(html(Outcome.ROLLED_BACK, List.of()))
                 .doesNotContain("verdict good")
                 .contains("The last stop was at catamaran-1");
