@@ -311,7 +311,7 @@ class MigrationTest {
             MigrationReport resumed = resume(stopped.jobId());
 
             assertThat(resumed.verdict()).isEqualTo(Verdict.FAILED);
-            assertThat(resumed.because()).contains("the source has changed");
+            assertThat(resumed.because()).contains("the source is not what it was");
         }
     }
 

@@ -1,6 +1,6 @@
 package dev.catamaran.tool.upgrade.settings;
 
-import dev.catamaran.tool.upgrade.platform.Resources;
+import dev.catamaran.tool.upgrade.file.Resources;
 import dev.catamaran.tool.upgrade.traffic.Bash;
 import java.io.IOException;
 import java.util.List;

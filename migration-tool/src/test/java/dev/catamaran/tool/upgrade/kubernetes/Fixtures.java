@@ -31,7 +31,7 @@ final class Fixtures {
                     "nacos:2.5.1",
                     Map.of(),
                     Map.of(),
-                    TargetPlugins.NONE);
+                    new TargetPlugins("nacos:2.5.1", List.of()));
 
     static final List<String> NODES =
             IntStream.range(0, 3).mapToObj(n -> "nacos-" + n + ".peers.prod.svc:8848").toList();
