@@ -165,7 +165,9 @@ class GeneratedCallsIT {
             own.forEach(
                     route ->
                             cells.merge(
-                                    route, "yes", (both, map) -> GeneratedDifferences.WITHOUT_ADAPTER));
+                                    route,
+                                    "yes",
+                                    (both, map) -> GeneratedDifferences.WITHOUT_ADAPTER));
             assertThat(cells).as(release).containsKey("GET /v1/ns/instance/list");
             routes.put(release, cells);
         }

@@ -1,6 +1,6 @@
 package dev.catamaran.tool.upgrade.hosts;
 
-import dev.catamaran.tool.upgrade.settings.ScriptedSettings;
+import dev.catamaran.tool.upgrade.traffic.ScriptedSettings;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Function;

@@ -2,7 +2,7 @@ package dev.catamaran.tool.upgrade.traffic;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.catamaran.tool.upgrade.file.Resources;
+import dev.catamaran.tool.upgrade.platform.Resources;
 import dev.catamaran.tool.upgrade.process.ProgramRunner;
 import java.io.IOException;
 import java.time.Duration;

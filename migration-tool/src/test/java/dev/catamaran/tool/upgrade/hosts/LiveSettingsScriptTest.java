@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.catamaran.tool.upgrade.process.CommandProcess;
-import dev.catamaran.tool.upgrade.settings.ScriptedSettings;
+import dev.catamaran.tool.upgrade.traffic.ScriptedSettings;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.catamaran.tool.upgrade.container.ContainerLog;
 import dev.catamaran.tool.upgrade.file.Hosts;
-import dev.catamaran.tool.upgrade.file.Resources;
 import dev.catamaran.tool.upgrade.platform.Cleanup;
+import dev.catamaran.tool.upgrade.platform.Resources;
 import dev.catamaran.tool.upgrade.process.CommandProcess;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -7,9 +7,9 @@ import static dev.catamaran.tool.upgrade.hosts.StandInReleases.writeProgram;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.catamaran.tool.upgrade.ScenarioRun;
-import dev.catamaran.tool.upgrade.file.Resources;
 import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.hosts.StandInPrograms.Call;
+import dev.catamaran.tool.upgrade.platform.Resources;
 import dev.catamaran.tool.upgrade.process.CommandProcess;
 import dev.catamaran.tool.upgrade.traffic.Bash;
 import java.io.Closeable;

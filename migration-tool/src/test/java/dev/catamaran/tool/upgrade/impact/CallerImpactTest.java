@@ -271,8 +271,8 @@ class CallerImpactTest {
                                 List.of(),
                                 List.of(),
                                 false,
- hasAdapter),
- accepted);
+                                hasAdapter),
+                        accepted);
         return new CheckResult(result.findings(), CheckText.withoutRoutine(result.notes()));
     }
 

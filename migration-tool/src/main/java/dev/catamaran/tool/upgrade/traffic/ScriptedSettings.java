@@ -1,7 +1,8 @@
-package dev.catamaran.tool.upgrade.settings;
+package dev.catamaran.tool.upgrade.traffic;
 
-import dev.catamaran.tool.upgrade.file.Resources;
-import dev.catamaran.tool.upgrade.traffic.Bash;
+import dev.catamaran.tool.upgrade.platform.Resources;
+import dev.catamaran.tool.upgrade.settings.SettingsControl;
+import dev.catamaran.tool.upgrade.settings.TemporarySetting;
 import java.io.IOException;
 import java.util.List;
 import java.util.regex.Matcher;

@@ -1,8 +1,9 @@
-package dev.catamaran.tool.upgrade.file;
+package dev.catamaran.tool.upgrade.platform;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import dev.catamaran.tool.upgrade.Platform;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -13,10 +14,7 @@ public final class Resources {
 
     /** The name is relative to the package {@code upgrade}, such as {@code hosts/node.sh}. */
     public static String text(String name) {
-        try (InputStream in =
-                requireNonNull(
-                        Resources.class.getResourceAsStream(
-                                "/dev/catamaran/tool/upgrade/" + name))) {
+        try (InputStream in = requireNonNull(Platform.class.getResourceAsStream(name))) {
             return new String(in.readAllBytes(), UTF_8);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
