@@ -37,6 +37,8 @@ record Postgres(HostsSetup run) {
                                 statement ->
                                         statement.matches(
                                                 "(?s).*(config_info_gray|pipeline_execution|ai_resource).*"))
+                        // a comment before it names the table, but its COMMIT has none
+                        .filter(statement -> !statement.endsWith("BEGIN"))
                         .collect(Collectors.joining(";\n")));
         run.hosts.sql(
                 "ALTER TABLE his_config_info ADD publish_type varchar(50) DEFAULT 'formal', ADD"
