@@ -60,6 +60,17 @@ class ContentGateTest {
     }
 
     @Test
+    void aPluginThatCannotReadTheHistoryAllowsPublishesButNoLoss() {
+        database.readsHistory = false;
+        pause(run);
+        database.publish(SimulatedContent.CONFIG, "");
+        assertThat(run.upgrade().message()).contains("quiet.yaml is missing").doesNotContain("busy");
+
+        database.items.put(SimulatedContent.CONFIG, "newer");
+        assertEnds(run, run.upgrade(), Outcome.UPGRADED, "2.5.1", "changed");
+    }
+
+    @Test
     void aChangeWithoutHistoryNeedsConsentAndIsReported() {
         pause(run);
         database.items.put(SimulatedContent.CONFIG, "older");

@@ -38,6 +38,7 @@ final class SimulatedContent implements ContentClient {
     private final SimulatedCluster cluster;
     private final Map<ConfigKey, ConfigClient.HistoryEntry> history = new HashMap<>();
     private long historyId;
+    boolean readsHistory = true;
 
     SimulatedContent(SimulatedCluster cluster) {
         this.cluster = cluster;
@@ -78,7 +79,7 @@ final class SimulatedContent implements ContentClient {
                         key ->
                                 key.type() == ContentKey.Type.BETA
                                         && key.config().filter(askForBeta).isEmpty());
-        return new Content(shown, Set.of(), historyId);
+        return new Content(shown, Set.of(), readsHistory ? historyId : Content.NO_HISTORY);
     }
 
     @Override

@@ -282,6 +282,9 @@ public final class ConfigClient {
                         ? ServerCall.of("GET", "/v3/admin/cs/history/list")
                         : ServerCall.of("GET", "/v1/cs/history").with("search", "accurate");
         ServerReply reply = server.call(named(call, key).page(1, 100));
+        if (reply.status() == 500 && reply.text().contains("bad SQL grammar")) {
+            throw new NoHistoryException(reply.unexpected().getMessage());
+        }
         // from 2.5 on, betas are in the history too
         return (isV3 ? reply.data() : reply.json())
                 .path("pageItems")
@@ -294,6 +297,13 @@ public final class ConfigClient {
                                                 && !text(entry, "publishType").equals("gray"),
                                         epochMillis(entry.path("lastModifiedTime"))))
                 .toList();
+    }
+
+    /** The database plugin sends SQL for the history that its database does not understand. */
+    public static final class NoHistoryException extends IOException {
+        public NoHistoryException(String message) {
+            super(message);
+        }
     }
 
     /** Reads an ISO time or a number; 0 for any other format. */

@@ -254,7 +254,22 @@ public record ContentGate(Observer observer, RunningJob job, Step step, Set<Stri
         return new Comparison(now, differences);
     }
 
+    /** Without a history, a config that still exists counts as published, and a missing one as lost. */
     private boolean wasPublished(
+            ContentKey key, boolean missing, Content before, String node, boolean returned)
+            throws IOException {
+        try {
+            return isInHistory(key, missing, before, node, returned);
+        } catch (ConfigClient.NoHistoryException e) {
+            if (!missing) {
+                observer.warn(
+                        key + " has changed, and the database plugin cannot read the history to confirm a publish");
+            }
+            return !missing;
+        }
+    }
+
+    private boolean isInHistory(
             ContentKey key, boolean missing, Content before, String node, boolean returned)
             throws IOException {
         ConfigKey config = key.config().orElseThrow();
@@ -287,6 +302,9 @@ public record ContentGate(Observer observer, RunningJob job, Step step, Set<Stri
 
     private boolean hasChange(String server, ConfigKey config, Content since, boolean needsDelete)
             throws IOException {
+        if (since.historyId() == Content.NO_HISTORY) {
+            throw new ConfigClient.NoHistoryException("the config history could not be read");
+        }
         return client().history(server, config).stream()
                 .anyMatch(
                         change ->

@@ -41,12 +41,7 @@ record HttpContentClient(Function<String, NodeReader> nodes) implements ContentC
     @Override
     public Content read(String address, Predicate<ConfigKey> askForBeta) throws IOException {
         ConfigClient client = configs(address);
-        // every gate publishes this canary, so its history tells the time without any clock
-        long historyId =
-                client.history(CANARY).stream()
-                        .mapToLong(ConfigClient.HistoryEntry::id)
-                        .max()
-                        .orElse(0);
+        long historyId = lastHistoryId(client);
         Map<ContentKey, String> items = new HashMap<>();
         for (ConfigPages pages = client.pagesOfAllNamespaces(); pages.hasNext(); ) {
             List<ConfigPages.Row> rows =
@@ -80,6 +75,18 @@ record HttpContentClient(Function<String, NodeReader> nodes) implements ContentC
                             () -> unavailable.add(type));
         }
         return new Content(items, unavailable, historyId);
+    }
+
+    /** Every gate publishes the canary, so its history tells the time without any clock. */
+    private static long lastHistoryId(ConfigClient client) throws IOException {
+        try {
+            return client.history(CANARY).stream()
+                    .mapToLong(ConfigClient.HistoryEntry::id)
+                    .max()
+                    .orElse(0);
+        } catch (ConfigClient.NoHistoryException e) {
+            return Content.NO_HISTORY;
+        }
     }
 
     private static Optional<ContentKey> beta(ConfigClient client, ConfigKey key)

@@ -26,6 +26,9 @@ public record Content(
     /** With {@code --accept}, a difference is reported and does not stop the run. */
     public static final String CHANGED = "content-changed";
 
+    /** The {@code historyId} of a server whose database plugin cannot read the history. */
+    public static final long NO_HISTORY = -1;
+
     /** The types in a reading that has asked for no beta. */
     public static final Set<ContentKey.Type> WITHOUT_BETAS =
             Set.copyOf(EnumSet.complementOf(EnumSet.of(ContentKey.Type.BETA)));
