@@ -8,6 +8,7 @@ import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.DatabaseMetaData;
 import java.sql.Driver;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -33,6 +34,9 @@ public final class DatabaseColumns {
 
     private static final String DEFAULT_DRIVER = "com.mysql.cj.jdbc.Driver";
     private static final int LOGIN_SECONDS = 20;
+
+    /** Follows the name of a column that neither allows NULL nor has a default. */
+    private static final String REQUIRED = " (required)";
 
     private DatabaseColumns() {}
 
@@ -111,11 +115,19 @@ public final class DatabaseColumns {
                     tables.computeIfAbsent(
                                     row.getString("TABLE_NAME").toLowerCase(Locale.ROOT),
                                     table -> new TreeSet<>())
-                            .add(row.getString("COLUMN_NAME").toLowerCase(Locale.ROOT));
+                            .add(column(row));
                 }
             }
         }
         return tables;
+    }
+
+    private static String column(ResultSet row) throws SQLException {
+        String name = row.getString("COLUMN_NAME").toLowerCase(Locale.ROOT);
+        boolean isRequired =
+                row.getInt("NULLABLE") == DatabaseMetaData.columnNoNulls
+                        && row.getString("COLUMN_DEF") == null;
+        return isRequired ? name + REQUIRED : name;
     }
 
     /** Returns the jar with this entry. A nested one is copied to {@code library}. */
@@ -165,6 +177,22 @@ public final class DatabaseColumns {
         return needed;
     }
 
+    /**
+     * The columns that need a default, because Nacos 3.x leaves them out when it copies the default
+     * namespace. A trial must not make that copy, and so cannot show this.
+     */
+    public static List<String> lackingDefaults(Map<String, Set<String>> present) {
+        List<String> lacking = new ArrayList<>();
+        for (String table : List.of("config_info", "config_info_gray")) {
+            for (String column : List.of("gmt_create", "gmt_modified")) {
+                if (present.getOrDefault(table, Set.of()).contains(column + REQUIRED)) {
+                    lacking.add("a default for the column " + table + "." + column);
+                }
+            }
+        }
+        return lacking;
+    }
+
     /** Names each table and column that is needed and absent. */
     public static List<String> missing(
             Map<String, Set<String>> needed, Map<String, Set<String>> present) {
@@ -176,7 +204,7 @@ public final class DatabaseColumns {
                         missing.add("the table " + table);
                     } else {
                         columns.stream()
-                                .filter(column -> !has.contains(column))
+                                .filter(column -> !has.contains(column) && !has.contains(column + REQUIRED))
                                 .forEach(
                                         column ->
                                                 missing.add("the column " + table + "." + column));

@@ -70,6 +70,9 @@ record DatabaseCheck(PlatformInspector inspector, String database, Set<String> a
                             DatabaseColumns.neededBy(
                                     NacosReleases.version(target.getKey()), schema),
                             present);
+            if (NacosReleases.is(target.getKey(), NacosReleases::migratesDefaultNamespace)) {
+                missing.addAll(DatabaseColumns.lackingDefaults(present));
+            }
             missing.removeAll(named);
             if (named.addAll(missing)) {
                 String evidence =
