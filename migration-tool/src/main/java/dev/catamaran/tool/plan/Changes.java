@@ -133,8 +133,11 @@ final class Changes {
                     change(
                             "3.2.0",
                             true,
-                            "clients below 2.0 are served only with the plugin"
-                                    + " nacos-api-legacy-adapter"));
+                            "the v1 and v2 HTTP APIs are gone, whatever the settings for 3.0 say."
+                                + " Clients below 2.0, scripts, and persistent instances of Java"
+                                + " SDKs before 2.3 need the plugin nacos-api-legacy-adapter: pass"
+                                + " its jar to upgrade init with --plugin, or with --then-plugin"
+                                + " for the release of --then"));
 
     private Changes() {}
 

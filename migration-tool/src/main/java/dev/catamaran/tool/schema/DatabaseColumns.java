@@ -204,7 +204,10 @@ public final class DatabaseColumns {
                         missing.add("the table " + table);
                     } else {
                         columns.stream()
-                                .filter(column -> !has.contains(column) && !has.contains(column + REQUIRED))
+                                .filter(
+                                        column ->
+                                                !has.contains(column)
+                                                        && !has.contains(column + REQUIRED))
                                 .forEach(
                                         column ->
                                                 missing.add("the column " + table + "." + column));

@@ -55,14 +55,24 @@ class DatabaseColumnsTest {
 
     @Test
     void aTimestampThatNacos3LeavesOutNeedsADefault() throws Exception {
-        Path driver = Path.of(Class.forName("org.h2.Driver").getProtectionDomain().getCodeSource().getLocation().toURI());
+        Path driver =
+                Path.of(
+                        Class.forName("org.h2.Driver")
+                                .getProtectionDomain()
+                                .getCodeSource()
+                                .getLocation()
+                                .toURI());
         Map<String, Set<String>> present =
                 DatabaseColumns.read(
-                        settings("jdbc:h2:mem:;DB_CLOSE_ON_EXIT=FALSE;INIT=CREATE TABLE CONFIG_INFO (GMT_CREATE DATE NOT NULL, GMT_MODIFIED DATE DEFAULT CURRENT_DATE NOT NULL)"),
+                        settings(
+                                "jdbc:h2:mem:;DB_CLOSE_ON_EXIT=FALSE;INIT=CREATE TABLE CONFIG_INFO"
+                                        + " (GMT_CREATE DATE NOT NULL, GMT_MODIFIED DATE DEFAULT"
+                                        + " CURRENT_DATE NOT NULL)"),
                         List.of(driver));
         assertThat(DatabaseColumns.lackingDefaults(present))
                 .containsExactly("a default for the column config_info.gmt_create");
-        assertThat(DatabaseColumns.missing(Map.of("config_info", Set.of("gmt_create")), present)).isEmpty();
+        assertThat(DatabaseColumns.missing(Map.of("config_info", Set.of("gmt_create")), present))
+                .isEmpty();
     }
 
     @Test

@@ -64,7 +64,9 @@ class ContentGateTest {
         database.readsHistory = false;
         pause(run);
         database.publish(SimulatedContent.CONFIG, "");
-        assertThat(run.upgrade().message()).contains("quiet.yaml is missing").doesNotContain("busy");
+        assertThat(run.upgrade().message())
+                .contains("quiet.yaml is missing")
+                .doesNotContain("busy");
 
         database.items.put(SimulatedContent.CONFIG, "newer");
         assertEnds(run, run.upgrade(), Outcome.UPGRADED, "2.5.1", "changed");

@@ -22,7 +22,7 @@ record Postgres(HostsSetup run) {
                         "the table config_info_gray",
                         "the column his_config_info.gray_name",
                         "a default for the column config_info.gmt_create",
-"the table ai_resource");
+                        "the table ai_resource");
         run.softly.assertThat(new NacosUnits(run.hosts).startsSince(from)).as("restarts").isZero();
 
         String schema =
@@ -44,7 +44,9 @@ record Postgres(HostsSetup run) {
         run.hosts.sql(
                 "ALTER TABLE his_config_info ADD publish_type varchar(50) DEFAULT 'formal', ADD"
                         + " gray_name varchar(50), ADD ext_info text");
-        run.hosts.sql("ALTER TABLE config_info ALTER gmt_create SET DEFAULT CURRENT_TIMESTAMP, ALTER gmt_modified SET DEFAULT CURRENT_TIMESTAMP");
+        run.hosts.sql(
+                "ALTER TABLE config_info ALTER gmt_create SET DEFAULT CURRENT_TIMESTAMP, ALTER"
+                        + " gmt_modified SET DEFAULT CURRENT_TIMESTAMP");
         for (String table :
                 List.of(
                         "config_info",

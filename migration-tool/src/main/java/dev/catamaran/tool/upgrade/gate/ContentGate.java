@@ -254,7 +254,9 @@ public record ContentGate(Observer observer, RunningJob job, Step step, Set<Stri
         return new Comparison(now, differences);
     }
 
-    /** Without a history, a config that still exists counts as published, and a missing one as lost. */
+    /**
+     * Without a history, a config that still exists counts as published, and a missing one as lost.
+     */
     private boolean wasPublished(
             ContentKey key, boolean missing, Content before, String node, boolean returned)
             throws IOException {
@@ -263,7 +265,9 @@ public record ContentGate(Observer observer, RunningJob job, Step step, Set<Stri
         } catch (ConfigClient.NoHistoryException e) {
             if (!missing) {
                 observer.warn(
-                        key + " has changed, and the database plugin cannot read the history to confirm a publish");
+                        key
+                                + " has changed, and the database plugin cannot read the history to"
+                                + " confirm a publish");
             }
             return !missing;
         }
