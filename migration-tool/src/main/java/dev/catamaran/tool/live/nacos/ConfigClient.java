@@ -283,7 +283,7 @@ public final class ConfigClient {
                         : ServerCall.of("GET", "/v1/cs/history").with("search", "accurate");
         ServerReply reply = server.call(named(call, key).page(1, 100));
         if (reply.status() == 500 && reply.text().contains("bad SQL grammar")) {
-            throw new NoHistoryException(reply.unexpected().getMessage());
+            throw new NoHistoryException(String.valueOf(reply.unexpected().getMessage()));
         }
         // from 2.5 on, betas are in the history too
         return (isV3 ? reply.data() : reply.json())
