@@ -13,8 +13,10 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -56,6 +58,12 @@ public final class MemberReporter {
     private final GrpcReports grpc;
     private final ScheduledExecutorService timer;
     private final Duration interval;
+
+    /**
+     * The servers that have had a first report. That one does not wait for its turn, because Nacos
+     * servers reject forwarded writes while only some of them count this member as up.
+     */
+    private final Set<String> introduced = ConcurrentHashMap.newKeySet();
 
     /** Touched by the timer's rounds only, which follow each other. */
     private int turn;
@@ -166,7 +174,7 @@ public final class MemberReporter {
                     } else if (response.status() == OK && said.isPresent()) {
                         roster.answered(address);
                         hear(address, said);
-                        boolean tell = itsTurn || said.get().catamaran();
+                        boolean tell = introduced.add(address) || itsTurn || said.get().catamaran();
                         boolean canLeave = RealServers.canLeave(said.get());
                         // what one of 2.x is told depends on its answer
                         boolean later = canLeave && !RealServers.is14(said.get());

@@ -152,18 +152,22 @@ class MemberReporterTest {
     }
 
     @Test
-    void reportsToRealServersInTurnAndToOursEachTime() {
+    void reportsToRealServersAtOnceAndThenInTurnAndToOursEachTime() {
         for (String real : List.of(B, C)) {
             script.answer(real, MemberReporter.SELF, 200, member(real, "\"version\":\"2.2.3\""));
             script.answer(real, MemberReporter.PATH, 200, "{\"code\":200,\"data\":\"true\"}");
         }
+        round(1);
+        assertThat(script.reports(B)).isEqualTo(1);
+        assertThat(script.reports(C)).isEqualTo(1);
+
         round(4);
-        assertThat(script.reports(B)).isEqualTo(2);
-        assertThat(script.reports(C)).isEqualTo(2);
+        assertThat(script.reports(B)).isEqualTo(3);
+        assertThat(script.reports(C)).isEqualTo(3);
 
         script.answer(C, MemberReporter.SELF, 200, member(C, "\"catamaran\":{}"));
         round(4);
-        assertThat(script.reports(C)).isEqualTo(6);
+        assertThat(script.reports(C)).isEqualTo(7);
     }
 
     @Test
