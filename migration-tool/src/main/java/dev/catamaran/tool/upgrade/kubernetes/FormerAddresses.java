@@ -108,7 +108,12 @@ final class FormerAddresses {
         return network.isPresent();
     }
 
-    /** The input for nft. The translation comes first, so only older connections are reset. */
+    /**
+     * The input for nft. The translation comes first, so only older connections are reset.
+     *
+     * <p>The rule with {@code ct} does nothing but keep connection tracking on. The kernel turns it
+     * off with the last rule that needs it, which would break the connections that were passed on.
+     */
     static String rules(Map<String, Move> moves, int port, boolean ipv6) {
         String family = ipv6 ? "ip6" : "ip";
         String table = "%s catamaran_%d_former".formatted(family, port);
@@ -122,6 +127,7 @@ final class FormerAddresses {
                         add chain %1$s translate { type nat hook output priority -101; }
                         add chain %1$s replies { type nat hook input priority 100; }
                         add chain %1$s refuse { type filter hook output priority -10; }
+                        add rule %1$s translate ct state new
                         """
                                 .formatted(table));
         // raft, HTTP, and gRPC for clients and for servers

@@ -183,6 +183,17 @@ class ProductionClusterTest {
     }
 
     @Test
+    void connectionsStayTrackedWhileNoAddressIsForwarded() {
+        String rules =
+                FormerAddresses.rules(
+                        Map.of("127.0.0.3", new FormerAddresses.Move("nacos-1", "", 0)),
+                        8848,
+                        false);
+
+        assertThat(rules).doesNotContain("dnat").contains(" ct state ");
+    }
+
+    @Test
     void aJobWhosePodWasLostIsKeptWhileItsClaimIsStillAttached() {
         Optional<Pod> pending = Optional.of(new Pod(yaml("status: {phase: Pending}")));
         Optional<Pod> onFailedNode =
