@@ -17,15 +17,21 @@ final class Changes {
      * One change.
      *
      * @param since first version that has it
+     * @param until first version to which it no longer applies
      * @param embeddedToo whether it also concerns configuration inside the servers
      * @param text what to do
      */
-    private record Change(MemberVersion since, boolean embeddedToo, String text) {}
+    private record Change(
+            MemberVersion since, MemberVersion until, boolean embeddedToo, String text) {
+        Change until(String version) {
+            return new Change(since, version(version), embeddedToo, text);
+        }
+    }
 
     private static final MemberVersion ENCRYPTION = version("2.1.0");
     private static final List<MemberVersion> SCHEMA_CHANGES =
             List.of(version("1.2.0"), ENCRYPTION, version("2.5.0"));
-    private static final MemberVersion ONLY_1X = version("1.4.5");
+    private static final MemberVersion NEVER = version("999.0.0");
 
     private static final List<Change> CHANGES =
             List.of(
@@ -46,10 +52,11 @@ final class Changes {
                                 + " nacos.core.auth.enable.userAgentAuthWhite=true stays until no"
                                 + " server below 1.4.1 is left"),
                     change(
-                            "1.4.5",
-                            true,
-                            "with auth on, the token secret key is set, and the same on every node:"
-                                    + " the shipped file has none any more"),
+                                    "1.4.5",
+                                    true,
+                                    "with auth on, the token secret key is set, and the same on"
+                                            + " every node: the shipped file has none any more")
+                            .until("2.0.0"),
                     change(
                             "2.0.0",
                             true,
@@ -118,13 +125,14 @@ final class Changes {
                             "the namespaces '' and public become one: look for configuration that"
                                     + " exists in both"),
                     change(
-                            "3.0.0",
-                            true,
-                            "v1 and v2 admin calls, and console calls at the console's port, are"
-                                + " off by default (410) unless"
-                                + " nacos.core.api.compatibility.admin.enabled and"
-                                + " nacos.core.api.compatibility.console.enabled are true; clients"
-                                + " keep working"),
+                                    "3.0.0",
+                                    true,
+                                    "v1 and v2 admin calls, and console calls at the console's"
+                                        + " port, are off by default (410) unless"
+                                        + " nacos.core.api.compatibility.admin.enabled and"
+                                        + " nacos.core.api.compatibility.console.enabled are true;"
+                                        + " clients keep working")
+                            .until("3.2.0"),
                     change(
                             "3.1.0",
                             false,
@@ -133,16 +141,15 @@ final class Changes {
                     change(
                             "3.2.0",
                             true,
-                            "the v1 and v2 HTTP APIs are gone, whatever the settings for 3.0 say."
-                                + " Clients below 2.0, scripts, and persistent instances of Java"
-                                + " SDKs before 2.3 need the plugin nacos-api-legacy-adapter: pass"
-                                + " its jar to upgrade init with --plugin, or with --then-plugin"
-                                + " for the release of --then"));
+                            "the v1 and v2 HTTP APIs are gone. Clients below 2.0, scripts, and"
+                                + " persistent instances of Java SDKs before 2.3 need the plugin"
+                                + " nacos-api-legacy-adapter: pass its jar to upgrade init with"
+                                + " --plugin, or with --then-plugin for the release of --then"));
 
     private Changes() {}
 
     private static Change change(String since, boolean embeddedToo, String text) {
-        return new Change(version(since), embeddedToo, text);
+        return new Change(version(since), NEVER, embeddedToo, text);
     }
 
     /** What the step from {@code here} to {@code to} crosses. */
@@ -165,9 +172,7 @@ final class Changes {
     private static List<String> crossed(Situation here, MemberVersion to, boolean database) {
         List<String> texts = new ArrayList<>();
         for (Change change : CHANGES) {
-            boolean crossed = crosses(here, to, change.since());
-            // 2.0 branched off before 1.4.5
-            crossed &= to.below2() || !change.since().equals(ONLY_1X);
+            boolean crossed = crosses(here, to, change.since()) && to.compareTo(change.until()) < 0;
             boolean concerns = change.embeddedToo() || database;
             if (crossed && concerns) {
                 texts.add(change.text());

@@ -121,6 +121,14 @@ class PathPlannerTest {
     }
 
     @Test
+    void leavesOutAChangeThatTheTargetHasSuperseded() {
+        assertThat(PathText.of(situation("2.5.2", "3.1.1"))).contains("(410)");
+        assertThat(PathText.of(situation("2.5.2", "3.2.2")))
+                .contains("nacos-api-legacy-adapter")
+                .doesNotContain("(410)");
+    }
+
+    @Test
     void takesTwoSnapshotsWithJsonAndAToken() {
         for (String from : List.of("2.5.1", "3.0.1")) {
             assertThat(byHand(from, "3.1.0").hops().get(0).commands().get(0))

@@ -34,7 +34,9 @@ public record TargetPlugins(String release, List<String> jars) {
                                 "the path of a .jar file whose name has only letters, digits and ."
                                         + " _ + -");
                 if (Plugins.contains(jars, jar)) {
-                    throw item.wrong("the list has this plugin already. Keep one version of it.");
+                    throw item.wrong(
+                            "the list already has a build of %s. Keep one version of each plugin."
+                                    .formatted(jar));
                 }
                 jars.add(jar);
             }

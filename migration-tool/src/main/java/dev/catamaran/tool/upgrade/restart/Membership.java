@@ -31,6 +31,7 @@ final class Membership {
     /** With the default threshold, a peer's first three failures make a server an owner again. */
     private static final Duration FOUR_FAILED_REPORTS = Duration.ofSeconds(10);
 
+    /** The peers would otherwise need four failed reports to count the server as down. */
     static final Action LOWER_THRESHOLD =
             Action.whileServing(
                     "lower-failure-threshold",
@@ -49,6 +50,7 @@ final class Membership {
 
     static final Action ISOLATE = Action.whileServing("isolate", Membership::isolate);
 
+    /** The peers would otherwise forward HTTP writes to the stopped server for up to 16 s. */
     static final Action REPORT_STOP =
             Action.untilStopped(
                     "report-stop", restart -> reportStop(restart, restart.observer().state()));
