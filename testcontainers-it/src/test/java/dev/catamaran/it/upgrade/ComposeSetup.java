@@ -46,12 +46,19 @@ final class ComposeSetup extends ContainerSetup {
     }
 
     @Override
-    void afterUpgrade() throws IOException {
-        if (row.last().startsWith("3.")) {
+    String upgrade(String release) throws IOException {
+        String output = super.upgrade(release);
+        // checked here, because a scenario may end with a rollback
+        if (release.startsWith("3.")) {
             for (int n = 0; n < servers().size(); n++) {
                 awaitRoute(published(8080 + n), "/v3/console/health/readiness");
             }
         }
+        return output;
+    }
+
+    @Override
+    void afterUpgrade() throws IOException {
         if (row.has("final-files")) {
             useTheFinalFile();
         }
