@@ -8,7 +8,7 @@
  *
  * Bounds (all -D): MAXE epochs, ELECTIONS of stacks, LEADS (elections of the transition group),
  * CRASHES, CUTS. START is the phase of epoch 0. Planted bugs: NO_FENCE, UNKNOWN_IS_OLD,
- * NO_CONFIRM, LEADERS_ONLY, LOST_IS_NEVER, TAIL_IN_FENCE.
+ * NO_CONFIRM, SAVE_FAILS, LOST_IS_NEVER, TAIL_IN_FENCE.
  */
 
 #define LEGACY    0
