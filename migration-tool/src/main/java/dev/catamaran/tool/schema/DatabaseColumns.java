@@ -13,6 +13,7 @@ import java.sql.Driver;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Types;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -37,6 +38,12 @@ public final class DatabaseColumns {
 
     /** Follows the name of a column that neither allows NULL nor has a default. */
     private static final String REQUIRED = " (required)";
+
+    /** Follows the name of a timestamp column that stores parts of a millisecond. */
+    private static final String SUBMILLISECOND = " (finer than milliseconds)";
+
+    /** The tables whose default namespace Nacos 3.x copies. */
+    private static final List<String> COPIED = List.of("config_info", "config_info_gray");
 
     private DatabaseColumns() {}
 
@@ -127,7 +134,16 @@ public final class DatabaseColumns {
         boolean isRequired =
                 row.getInt("NULLABLE") == DatabaseMetaData.columnNoNulls
                         && row.getString("COLUMN_DEF") == null;
-        return isRequired ? name + REQUIRED : name;
+        boolean isFine =
+                row.getInt("DATA_TYPE") == Types.TIMESTAMP && row.getInt("DECIMAL_DIGITS") > 3;
+        return name + (isRequired ? REQUIRED : "") + (isFine ? SUBMILLISECOND : "");
+    }
+
+    /** Whether the column is present, and its entry has this remark. */
+    private static boolean has(Set<String> columns, String column, String remark) {
+        return columns.stream()
+                .anyMatch(
+                        entry -> (entry + " ").startsWith(column + " ") && entry.contains(remark));
     }
 
     /** Returns the jar with this entry. A nested one is copied to {@code library}. */
@@ -183,14 +199,31 @@ public final class DatabaseColumns {
      */
     public static List<String> lackingDefaults(Map<String, Set<String>> present) {
         List<String> lacking = new ArrayList<>();
-        for (String table : List.of("config_info", "config_info_gray")) {
+        for (String table : COPIED) {
             for (String column : List.of("gmt_create", "gmt_modified")) {
-                if (present.getOrDefault(table, Set.of()).contains(column + REQUIRED)) {
+                if (has(present.getOrDefault(table, Set.of()), column, REQUIRED)) {
                     lacking.add("a default for the column " + table + "." + column);
                 }
             }
         }
         return lacking;
+    }
+
+    /**
+     * The timestamps that are too precise for a cluster of 2.x and 3.x. Nacos 3.x copies a change
+     * of 2.x only if the copy's time equals what it has read, in milliseconds. Otherwise its
+     * clients see the change up to 30 s late.
+     */
+    public static List<String> tooPrecise(Map<String, Set<String>> present) {
+        return COPIED.stream()
+                .filter(
+                        table ->
+                                has(
+                                        present.getOrDefault(table, Set.of()),
+                                        "gmt_modified",
+                                        SUBMILLISECOND))
+                .map(table -> table + ".gmt_modified")
+                .toList();
     }
 
     /** Names each table and column that is needed and absent. */
@@ -199,15 +232,12 @@ public final class DatabaseColumns {
         List<String> missing = new ArrayList<>();
         needed.forEach(
                 (table, columns) -> {
-                    Set<String> has = present.get(table);
-                    if (has == null) {
+                    Set<String> found = present.get(table);
+                    if (found == null) {
                         missing.add("the table " + table);
                     } else {
                         columns.stream()
-                                .filter(
-                                        column ->
-                                                !has.contains(column)
-                                                        && !has.contains(column + REQUIRED))
+                                .filter(column -> !has(found, column, ""))
                                 .forEach(
                                         column ->
                                                 missing.add("the column " + table + "." + column));

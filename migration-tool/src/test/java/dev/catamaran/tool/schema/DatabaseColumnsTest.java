@@ -54,7 +54,7 @@ class DatabaseColumnsTest {
     }
 
     @Test
-    void aTimestampThatNacos3LeavesOutNeedsADefault() throws Exception {
+    void nacos3NeedsTimestampsWithADefaultAndInMilliseconds() throws Exception {
         Path driver =
                 Path.of(
                         Class.forName("org.h2.Driver")
@@ -66,12 +66,17 @@ class DatabaseColumnsTest {
                 DatabaseColumns.read(
                         settings(
                                 "jdbc:h2:mem:;DB_CLOSE_ON_EXIT=FALSE;INIT=CREATE TABLE CONFIG_INFO"
-                                        + " (GMT_CREATE DATE NOT NULL, GMT_MODIFIED DATE DEFAULT"
-                                        + " CURRENT_DATE NOT NULL)"),
+                                        + " (GMT_CREATE DATE NOT NULL, GMT_MODIFIED TIMESTAMP(6)"
+                                        + " DEFAULT CURRENT_DATE NOT NULL)\\;CREATE TABLE"
+                                        + " CONFIG_INFO_GRAY (GMT_MODIFIED TIMESTAMP(3))"),
                         List.of(driver));
         assertThat(DatabaseColumns.lackingDefaults(present))
                 .containsExactly("a default for the column config_info.gmt_create");
-        assertThat(DatabaseColumns.missing(Map.of("config_info", Set.of("gmt_create")), present))
+        assertThat(DatabaseColumns.tooPrecise(present)).containsExactly("config_info.gmt_modified");
+        assertThat(
+                        DatabaseColumns.missing(
+                                Map.of("config_info", Set.of("gmt_create", "gmt_modified")),
+                                present))
                 .isEmpty();
     }
 

@@ -22,6 +22,7 @@ record Postgres(HostsSetup run) {
                         "the table config_info_gray",
                         "the column his_config_info.gray_name",
                         "a default for the column config_info.gmt_create",
+                        "config_info.gmt_modified stores parts of a millisecond",
                         "the table ai_resource");
         run.softly.assertThat(new NacosUnits(run.hosts).startsSince(from)).as("restarts").isZero();
 
@@ -46,7 +47,8 @@ record Postgres(HostsSetup run) {
                         + " gray_name varchar(50), ADD ext_info text");
         run.hosts.sql(
                 "ALTER TABLE config_info ALTER gmt_create SET DEFAULT CURRENT_TIMESTAMP, ALTER"
-                        + " gmt_modified SET DEFAULT CURRENT_TIMESTAMP");
+                        + " gmt_modified SET DEFAULT CURRENT_TIMESTAMP, ALTER gmt_modified TYPE"
+                        + " timestamp(3)");
         for (String table :
                 List.of(
                         "config_info",

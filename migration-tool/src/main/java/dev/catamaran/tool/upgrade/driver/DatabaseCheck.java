@@ -17,8 +17,10 @@ import java.util.Set;
  * Checks a database that the driver neither dumps nor changes, because only a plugin knows its SQL.
  *
  * @param database its platform, such as {@code postgresql}
+ * @param rollsFrom2x whether servers of 2.x will run beside those of the targets
  */
-record DatabaseCheck(PlatformInspector inspector, String database, Set<String> accepted) {
+record DatabaseCheck(
+        PlatformInspector inspector, String database, boolean rollsFrom2x, Set<String> accepted) {
 
     static final String BACKUP = "database-backup";
     static final String COLUMNS = "columns-missing";
@@ -88,5 +90,24 @@ record DatabaseCheck(PlatformInspector inspector, String database, Set<String> a
                 findings.add(new Finding("", COLUMNS, evidence, remedy));
             }
         }
+        if (rollsFrom2x
+                && targets.keySet().stream()
+                        .anyMatch(
+                                release ->
+                                        NacosReleases.is(
+                                                release,
+                                                NacosReleases::migratesDefaultNamespace))) {
+            DatabaseColumns.tooPrecise(present).forEach(column -> findings.add(tooPrecise(column)));
+        }
+    }
+
+    private static Finding tooPrecise(String column) {
+        return new Finding(
+                "",
+                COLUMNS,
+                "the column %s stores parts of a millisecond. During the roll, Nacos 3.x would then serve changed configs of the default namespace up to 30 s late"
+                        .formatted(column),
+                "have your DBA change its type to a timestamp with three fractional digits, such as"
+                        + " timestamp(3)");
     }
 }

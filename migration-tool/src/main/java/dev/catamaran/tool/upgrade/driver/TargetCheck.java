@@ -29,15 +29,21 @@ final class TargetCheck {
 
     private final PlatformInspector inspector;
     private final CheckResult known;
+    private final boolean isCluster;
     private final Set<String> accepted;
     private final List<TargetNeeds> targets = new ArrayList<>();
     private final Map<String, String> artifacts = new LinkedHashMap<>();
     private final List<Finding> findings = new ArrayList<>();
 
     /** Takes what the check of the nodes has found. */
-    TargetCheck(PlatformInspector inspector, CheckResult known, Set<String> accepted) {
+    TargetCheck(
+            PlatformInspector inspector,
+            CheckResult known,
+            boolean isCluster,
+            Set<String> accepted) {
         this.inspector = inspector;
         this.known = known;
+        this.isCluster = isCluster;
         this.accepted = accepted;
     }
 
@@ -99,8 +105,17 @@ final class TargetCheck {
                                     .toList());
         }
         Optional<String> database = known.extensions().database();
+        boolean rollsFrom2x =
+                isCluster
+                        && targets.stream()
+                                .anyMatch(
+                                        target ->
+                                                !NacosReleases.migratesDefaultNamespace(
+                                                        target.from()));
         return database.isPresent() && known.findings().isEmpty()
-                ? result.and(new DatabaseCheck(inspector, database.get(), accepted).run(artifacts))
+                ? result.and(
+                        new DatabaseCheck(inspector, database.get(), rollsFrom2x, accepted)
+                                .run(artifacts))
                 : result;
     }
 }

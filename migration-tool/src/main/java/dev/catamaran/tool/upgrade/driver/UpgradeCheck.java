@@ -222,7 +222,9 @@ public record UpgradeCheck(Observer observer, Platform platform) {
     private TargetCheck readTargets(
             ClusterState cluster, CheckResult known, List<String> releases, Set<String> accepted)
             throws InterruptedException {
-        TargetCheck check = new TargetCheck(platform.inspector(), known, accepted);
+        TargetCheck check =
+                new TargetCheck(
+                        platform.inspector(), known, observer.addresses().size() > 1, accepted);
         Optional<MemberVersion> from = cluster.oldestRelease();
         if (from.isPresent() && !known.releases().isEmpty()) {
             check.add(from.get(), known.target(), observer.file().plugins(), "plugins");
