@@ -25,6 +25,7 @@ from=${RELEASES:-}
 from=${from%% *}
 NODE_IP=10.244.0.1
 READINESS=http://127.0.0.1:8848/nacos/v1/console/health/readiness
+[[ $from != 3.* ]] || READINESS=http://127.0.0.1:8848/nacos/v3/admin/core/state/readiness
 MYSQL_OPTIONS=(--no-defaults --user=root --datadir=/var/lib/mysql --performance-schema=OFF --skip-log-bin)
 # like the examples' MySQL 5.7, any server takes native passwords without TLS
 MYSQL_NETWORK=(--loose-mysql-native-password=ON --tls-version= --loose-mysqlx=OFF --skip-name-resolve)
