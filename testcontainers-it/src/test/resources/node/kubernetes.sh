@@ -186,6 +186,8 @@ END
 
 actuator_manifest() {
     local probe='httpGet: {path: /nacos/actuator/health, port: 8848}, timeoutSeconds: 10'
+    # Nacos 3.x does not expose that route by default
+    [[ $from != 3.* ]] || VARIABLES+=(MANAGEMENT_ENDPOINTS_WEB_EXPOSURE_INCLUDE=health)
     statefulset
     cat <<END
           readinessProbe: {$probe, periodSeconds: 3}

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -17,6 +18,9 @@ import java.util.stream.Stream;
 final class KubernetesSetup extends ContainerSetup {
     private static final String PODS =
             "kubectl get pods -o 'custom-columns=:metadata.name,:metadata.uid'";
+
+    /** The image of Nacos 3.x prints its secrets, and the driver has not started these pods. */
+    private final List<Path> outputOfOriginalPods = new ArrayList<>();
 
     KubernetesSetup(Scenario row) throws IOException {
         super(row, row.isSingle() ? "standalone" : "chart", "kubeconfig");
@@ -59,6 +63,17 @@ final class KubernetesSetup extends ContainerSetup {
         if (row.has("cluster-ip")) {
             node.shell("kubectl rollout status statefulset/nacos --timeout=10m");
         }
+        if (!given && row.from().startsWith("3.")) {
+            node.linkPodOutput(podOutput());
+            outputOfOriginalPods.addAll(filesIn(podOutput()));
+        }
+    }
+
+    @Override
+    List<Path> filesWithoutSecrets() throws IOException {
+        return super.filesWithoutSecrets().stream()
+                .filter(file -> !outputOfOriginalPods.contains(file))
+                .toList();
     }
 
     /** The Service that selects the pods for clients. */
