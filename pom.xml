@@ -56,8 +56,8 @@
     <hessian.version>4.0.66</hessian.version>
     <picocli.version>4.7.7</picocli.version>
     <nimbus-jose-jwt.version>10.10</nimbus-jose-jwt.version>
-    <nacos-client.version>1.4.7</nacos-client.version>
-    <nacos-client-2.version>2.5.1</nacos-client-2.version>
+    <nacos-client.version>1.4.8</nacos-client.version>
+    <nacos-client-2.version>2.5.2</nacos-client-2.version>
     <failsafe.version>3.3.2</failsafe.version>
     <progressbar.version>0.10.2</progressbar.version>
     <h2.version>2.5.252</h2.version>
@@ -70,24 +70,24 @@
     <jazzer.version>0.30.0</jazzer.version>
     <jmh.version>1.37</jmh.version>
     <errorprone.version>2.42.0</errorprone.version>
-    <nullaway.version>0.12.10</nullaway.version>
+    <nullaway.version>0.12.15</nullaway.version>
     <google-java-format.version>1.28.0</google-java-format.version>
 
     <spotless-plugin.version>3.11.0</spotless-plugin.version>
-    <enforcer-plugin.version>3.6.1</enforcer-plugin.version>
-    <compiler-plugin.version>3.14.0</compiler-plugin.version>
-    <surefire-plugin.version>3.5.4</surefire-plugin.version>
+    <enforcer-plugin.version>3.6.3</enforcer-plugin.version>
+    <compiler-plugin.version>3.14.1</compiler-plugin.version>
+    <surefire-plugin.version>3.5.6</surefire-plugin.version>
     <jar-plugin.version>3.4.2</jar-plugin.version>
     <resources-plugin.version>3.3.1</resources-plugin.version>
     <dependency-plugin.version>3.8.1</dependency-plugin.version>
     <install-plugin.version>3.1.4</install-plugin.version>
-    <pitest-plugin.version>1.20.4</pitest-plugin.version>
+    <pitest-plugin.version>1.20.7</pitest-plugin.version>
     <pitest-junit5.version>1.2.3</pitest-junit5.version>
     <exec-plugin.version>3.5.1</exec-plugin.version>
     <!-- later versions need a newer Maven than 3.8 -->
     <license-plugin.version>2.7.1</license-plugin.version>
     <clean-plugin.version>3.5.0</clean-plugin.version>
-    <protobuf-plugin.version>3.10.2</protobuf-plugin.version>
+    <protobuf-plugin.version>3.10.3</protobuf-plugin.version>
 
     <!-- Packages below dev.catamaran whose main code NullAway checks, each with its sub-packages.
          Add every new package: separate the names with | and use no spaces or line breaks. -->
