@@ -207,6 +207,11 @@ public final class NacosReleases {
         return !isNacos3(from) && isNacos3(to);
     }
 
+    /** Whether it looks for changed configs in its database every 30 s, not every six hours. */
+    public static boolean scansForConfigChanges(MemberVersion release) {
+        return since(release, "2.3.0");
+    }
+
     /** Whether it copies the configs of the default namespace to their new ID. */
     public static boolean migratesDefaultNamespace(MemberVersion release) {
         return between(release, "3.0.0", "3.3.0");

@@ -13,6 +13,7 @@ final class SimulatedSettings implements SettingsControl {
     private final SimulatedCluster cluster;
     final Set<Map.Entry<String, TemporarySetting>> inForce = new HashSet<>();
     final Set<String> withoutWarmup = new HashSet<>();
+    final Set<String> reloaders = new HashSet<>();
     Result result = Result.RELOADED;
 
     SimulatedSettings(SimulatedCluster cluster) {
@@ -25,6 +26,7 @@ final class SimulatedSettings implements SettingsControl {
 
     void stops(String address) {
         inForce.removeIf(entry -> entry.getKey().equals(address));
+        reloaders.remove(address);
     }
 
     @Override
@@ -43,6 +45,16 @@ final class SimulatedSettings implements SettingsControl {
     @Override
     public Result probe(String address, TemporarySetting setting) {
         return result == Result.RELOADED ? Result.POSSIBLE : result;
+    }
+
+    @Override
+    public Result switchConfigReloader(String address, String contextPath, boolean on) {
+        if (on) {
+            reloaders.add(address);
+        } else {
+            reloaders.remove(address);
+        }
+        return Result.RELOADED;
     }
 
     @Override

@@ -35,6 +35,7 @@ import dev.catamaran.tool.upgrade.restart.DoubleWrite;
 import dev.catamaran.tool.upgrade.restart.Outage;
 import dev.catamaran.tool.upgrade.restart.RestartRunner;
 import dev.catamaran.tool.upgrade.restart.RestartStep;
+import dev.catamaran.tool.upgrade.settings.ConfigReloaders;
 import dev.catamaran.tool.upgrade.settings.TemporarySettings;
 import dev.catamaran.tool.upgrade.watch.Event;
 import java.io.IOException;
@@ -115,6 +116,7 @@ public final class Driver {
     private final RestartRunner runner;
     private final RestartStep restarts;
     private final TemporarySettings settings;
+    private final ConfigReloaders reloaders;
     private AllowedMissing allowedMissing;
 
     public Driver(
@@ -135,6 +137,9 @@ public final class Driver {
         this.gate = new Gate(observer, job, canaries, timeline, options.accepted());
         this.settings =
                 new TemporarySettings(platform.inspector().settingsControl(), job, observer.log());
+        this.reloaders =
+                new ConfigReloaders(
+                        platform.inspector().settingsControl(), file.contextPath(), observer::warn);
         this.runner = new RestartRunner(observer, job, gate, watcher, fence, settings);
         this.restarts = new RestartStep(observer, job, gate, watcher, runner);
         this.phases =
@@ -181,6 +186,7 @@ public final class Driver {
             Outcome outcome = takeSteps();
             watcher.close();
             runner.release();
+            adjustReloaders();
             if (outcome == Outcome.UPGRADED) {
                 settings.removeWarmup(file.addresses());
             }
@@ -260,6 +266,7 @@ public final class Driver {
             job.update(progress -> progress.withFailure(failure).withMarks(Map::clear));
             watcher.close();
             runner.release();
+            adjustReloaders();
             canaries.remove();
             return new Result(Outcome.UNDONE, cause + "\n" + undone, job.progress());
         } catch (StepFailedException | IOException e) {
@@ -308,6 +315,9 @@ public final class Driver {
             restartEndedCompanion(step);
             if (step.kind() != Step.Kind.PREFLIGHT) {
                 protectEdits();
+            }
+            if (step.crossesTo3x() && file.way() == Way.ROLLING) {
+                reloaders.keepRunning(observer.state());
             }
             if (step.kind() == Step.Kind.FINALIZED && !mayFinalize(step)) {
                 job.clear(Mark.BEGAN);
@@ -489,6 +499,14 @@ public final class Driver {
         // the driver itself sets the edits again after a stop of all servers
         boolean mayStopAll = file.way() == Way.SINGLE || job.progress().rollback();
         watcher.edits().watch(mayStopAll ? Edits.NONE : job.store().baseline().edits());
+    }
+
+    /** Leaves the reloaders as the cluster needs them once this run has ended. */
+    private void adjustReloaders() throws InterruptedException {
+        if (file.way() == Way.ROLLING
+                && job.progress().steps().stream().anyMatch(Step::crossesTo3x)) {
+            reloaders.adjustTo(observer.state());
+        }
     }
 
     private void startCompanion() throws IOException, StepFailedException, InterruptedException {

@@ -19,7 +19,8 @@ final class HostSettings extends ScriptedSettings {
     protected String run(String address, List<String> arguments)
             throws IOException, InterruptedException {
         String[] action =
-                Stream.concat(Stream.of("set-live"), arguments.stream()).toArray(String[]::new);
+                Stream.concat(Stream.of("beside-server"), arguments.stream())
+                        .toArray(String[]::new);
         return hosts.apply(address).ask(action).outOrFail("");
     }
 

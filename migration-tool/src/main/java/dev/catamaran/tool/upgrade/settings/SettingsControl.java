@@ -21,6 +21,8 @@ public interface SettingsControl {
                 "conf/application.properties is no plain file that the server's user owns and can"
                         + " write"),
         MOUNTED("conf/application.properties is mounted into the container"),
+        NO_DUMP_LOG("the server has no logs/config-dump.log"),
+        RELOAD_REFUSED("the server does not reload its configs when its own machine asks"),
         UNSUPPORTED("that needs a built-in platform, and the program flock beside the server");
 
         final String reason;
@@ -39,6 +41,12 @@ public interface SettingsControl {
 
     /** Whether {@link #set} could change this setting. It changes nothing. */
     default Result probe(String address, TemporarySetting setting)
+            throws IOException, InterruptedException {
+        return Result.UNSUPPORTED;
+    }
+
+    /** Starts or stops one of the {@link ConfigReloaders}. */
+    default Result switchConfigReloader(String address, String contextPath, boolean on)
             throws IOException, InterruptedException {
         return Result.UNSUPPORTED;
     }

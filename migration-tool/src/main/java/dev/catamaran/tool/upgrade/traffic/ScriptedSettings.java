@@ -8,11 +8,13 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Changes the settings of running servers with {@code change-live.sh}. */
+/** Changes the settings of running servers with the scripts in {@code settings}. */
 public abstract class ScriptedSettings implements SettingsControl {
 
-    /** The script's functions. */
-    public static final String SCRIPT = Resources.text("settings/change-live.sh");
+    /** The scripts' functions. */
+    public static final String SCRIPT =
+            Resources.text("settings/change-live.sh")
+                    + Resources.text("settings/reload-configs.sh");
 
     private static final Pattern RESULT = Pattern.compile("(?m)^result=([A-Z_]+)$");
 
@@ -26,7 +28,7 @@ public abstract class ScriptedSettings implements SettingsControl {
             @Override
             protected String run(String address, List<String> arguments)
                     throws IOException, InterruptedException {
-                String call = "{ cd /home/nacos && change_in_container %s; } </dev/null\n";
+                String call = "{ cd /home/nacos && in_container %s; } </dev/null\n";
                 return containers
                         .shell(address)
                         .run("set -eu\n" + SCRIPT + call.formatted(Bash.line(arguments)));
@@ -34,7 +36,7 @@ public abstract class ScriptedSettings implements SettingsControl {
         };
     }
 
-    /** Runs the script beside a server, with a key, its value, its lease and its default. */
+    /** Runs one function of the scripts beside a server. The first argument is its name. */
     protected abstract String run(String address, List<String> arguments)
             throws IOException, InterruptedException;
 
@@ -53,13 +55,24 @@ public abstract class ScriptedSettings implements SettingsControl {
 
     private Result change(String address, TemporarySetting setting, String value, long leaseSeconds)
             throws IOException, InterruptedException {
-        List<String> arguments =
-                List.of(
-                        setting.key,
-                        value,
-                        Long.toString(leaseSeconds),
-                        Integer.toString(setting.defaultValue));
-        Matcher result = RESULT.matcher(run(address, arguments));
+        return call(
+                address,
+                "change_live",
+                setting.key,
+                value,
+                Long.toString(leaseSeconds),
+                Integer.toString(setting.defaultValue));
+    }
+
+    @Override
+    public Result switchConfigReloader(String address, String contextPath, boolean on)
+            throws IOException, InterruptedException {
+        return call(address, "switch_reloader", on ? "on" : "off", address, contextPath);
+    }
+
+    private Result call(String address, String... arguments)
+            throws IOException, InterruptedException {
+        Matcher result = RESULT.matcher(run(address, List.of(arguments)));
         try {
             return Result.valueOf(result.find() ? result.group(1) : "");
         } catch (IllegalArgumentException e) {

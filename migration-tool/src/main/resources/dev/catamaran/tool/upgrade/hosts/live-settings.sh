@@ -1,17 +1,18 @@
-# Finds the server of a host for settings/change-live.sh, and removes the warm-up after an upgrade.
+# Finds the server of a host for the scripts in settings/, and removes the warm-up after an upgrade.
 # shellcheck shell=bash disable=SC2154,SC2016
 
-# set_live KEY VALUE LEASE-SECONDS DEFAULT: prints result= and a name of SettingsControl.Result.
-# The value "probe" only tells whether the key could be set.
-set_live() {
+# beside_server FUNCTION ARGUMENT...: runs the function in the server's home, and passes the server's
+# process ID first. The function prints result= and a name of SettingsControl.Result.
+beside_server() {
     local folder pid
     for folder in "$home" "$nacos2" $(as_user find "$dir" -maxdepth 1 -name 'nacos-[0-9]*' 2>/dev/null); do
         pid=$(java_pids "-Dnacos.home=$folder" | sed -n 1p)
         [ -z "$pid" ] || break
     done
     [ -n "$pid" ] || folder=$home
-    as_user bash -euc "$(declare -f remove_temporary_line reload_with change_live)"'
-        cd "$0"; change_live "$@"' "$folder" "${pid:-0}" "$@" </dev/null
+    as_user bash -euc "$(declare -f processes_named remove_temporary_line reload_with change_live \
+        request_reload reload_after_announcements switch_reloader)"'
+        cd "$0"; "$@"' "$folder" "$1" "${pid:-0}" "${@:2}" </dev/null
 }
 
 # Reverts the lines that PropertiesEditor has marked with the warm-up's reason.

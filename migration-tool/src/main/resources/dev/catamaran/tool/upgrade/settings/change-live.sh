@@ -5,8 +5,9 @@
 # shellcheck shell=bash disable=SC2016
 
 # change_live PID KEY VALUE LEASE-SECONDS DEFAULT: runs in the home, as the servers' user.
+# The value "probe" only tells whether the key could be set.
 change_live() {
-    local file=conf/application.properties timer=catamaran-lease-$1-$2 earlier='' process name LC_ALL=C
+    local file=conf/application.properties timer=catamaran-lease-$1-$2 earlier LC_ALL=C
     # a dropped connection must not leave the line in the file
     trap '' HUP PIPE
     command -v flock >/dev/null || { echo result=UNSUPPORTED; return; }
@@ -23,22 +24,27 @@ change_live() {
         return
     fi
     [ "$3" != probe ] || { echo result=POSSIBLE; return; }
-    # a timer's name is its fourth argument
-    for process in /proc/[0-9]*; do
-        { for _ in 1 2 3 4; do read -rd '' name || name=''; done; } 2>/dev/null <"$process/cmdline" || continue
-        [ "$name" != "$timer" ] || earlier+=" ${process#/proc/}"
-    done
+    earlier=$(processes_named "$timer")
     if (($4 > 0)); then
-        setsid bash -euc "$(declare -f remove_temporary_line reload_with change_live)"'
+        setsid bash -euc "$(declare -f processes_named remove_temporary_line reload_with change_live)"'
             sleep "$1"; change_live "${@:2}"' "$timer" "$4" "$1" "$2" "$5" 0 "$5" >/dev/null 2>&1 8<&- &
     fi
     reload_with "$2=$3"
     for timer in $earlier; do kill "$timer" 2>/dev/null || true; done
 }
 
+# Prints the IDs of the background scripts of this name, which is their fourth argument.
+processes_named() {
+    local process name
+    for process in /proc/[0-9]*; do
+        { for _ in 1 2 3 4; do read -rd '' name || name=''; done; } 2>/dev/null <"$process/cmdline" || continue
+        [ "$name" != "$1" ] || echo "${process#/proc/}"
+    done
+}
+
 reload_with() {
-    local chesha256sum modified seconds logged result=UNCONFIRMED
-    chesha256sum=$(sha256sum <"$file")
+    local checksum modified seconds logged result=UNCONFIRMED
+    checksum=$(sha256sum <"$file")
     modified=$(stat -c %y "$file") seconds=$(stat -c %Y "$file")
     logged=$(stat -Lc %s logs/nacos.log 2>/dev/null) || logged=0
     # One write, so that Nacos reads no half line. The empty line ends an unfinished last one.
@@ -57,7 +63,7 @@ reload_with() {
     fi
     remove_temporary_line
     # the check takes a later time for a sign that the secrets were changed
-    [ "$(sha256sum <"$file")" != "$chesha256sum" ] || touch -md "$modified" "$file" 2>/dev/null || touch -d "@$seconds" "$file"
+    [ "$(sha256sum <"$file")" != "$checksum" ] || touch -md "$modified" "$file" 2>/dev/null || touch -d "@$seconds" "$file"
     echo "result=$result"
 }
 
@@ -73,13 +79,16 @@ remove_temporary_line() {
     truncate -s "$((start + ${#rest}))" "$file"
 }
 
-# change_in_container KEY VALUE LEASE-SECONDS DEFAULT: runs in the home.
-change_in_container() {
+# in_container FUNCTION ARGUMENT...: runs in the home, and passes the server's process ID first.
+in_container() {
     local process pid=0
     # a mounted file is the operator's, other servers may share it, and Nacos may not notice a change
-    ! grep -qE " $PWD(/conf(/application\.properties)?)? " /proc/self/mountinfo || { echo result=MOUNTED; return; }
+    if [ "$1" = change_live ] && grep -qE " $PWD(/conf(/application\.properties)?)? " /proc/self/mountinfo; then
+        echo result=MOUNTED
+        return
+    fi
     for process in /proc/[0-9]*; do
         ! tr '\0' '\n' 2>/dev/null <"$process/cmdline" | grep -qxF -- "-Dnacos.home=$PWD" || pid=${process#/proc/}
     done
-    change_live "$pid" "$@"
+    "$1" "$pid" "${@:2}"
 }

@@ -82,7 +82,7 @@ class LiveSettingsScriptTest {
 
     @Test
     void theDefaultReturnsWithoutTheDriverAndTheFileIsAsItWas() throws Exception {
-        assertThat(run("set-live a.b-c 0 1 3")).isEqualTo("RELOADED");
+        assertThat(run("beside-server change_live a.b-c 0 1 3")).isEqualTo("RELOADED");
         await().atMost(Duration.ofMinutes(1))
                 .untilAsserted(
                         () -> {
@@ -103,7 +103,8 @@ class LiveSettingsScriptTest {
                 PATH=$PWD/bin
                 """
                         + ScriptedSettings.SCRIPT
-                        + "change_in_container option probe 0 3; change_in_container a.b-c 0 0 3";
+                        + "in_container change_live option probe 0 3; in_container change_live"
+                        + " a.b-c 0 0 3";
         org.junit.jupiter.api.Assumptions.assumeTrue(
                 Boolean.getBoolean("require.programs") || Files.exists(Path.of("/bin/busybox")),
                 "no BusyBox");
@@ -123,25 +124,27 @@ class LiveSettingsScriptTest {
 
     @Test
     void aProbeChangesNothing() throws Exception {
-        assertThat(run("set-live a.b-c probe 0 3")).isEqualTo("POSSIBLE");
-        assertThat(run("set-live own probe 0 3")).isEqualTo("SET_BY_OPERATOR");
+        assertThat(run("beside-server change_live a.b-c probe 0 3")).isEqualTo("POSSIBLE");
+        assertThat(run("beside-server change_live own probe 0 3")).isEqualTo("SET_BY_OPERATOR");
         assertFileIs(OWN);
     }
 
     @Test
     void theOperatorsOwnValuesAndLinkedFilesAreLeftAlone() throws Exception {
         for (String key : new String[] {"own", "option", "a.vari-able"}) {
-            assertThat(run("set-live " + key + " 0 0 3")).as(key).isEqualTo("SET_BY_OPERATOR");
+            assertThat(run("beside-server change_live " + key + " 0 0 3"))
+                    .as(key)
+                    .isEqualTo("SET_BY_OPERATOR");
         }
         Files.createSymbolicLink(file, Files.move(file, home.resolve("elsewhere")));
-        assertThat(run("set-live a.b-c 0 0 3")).isEqualTo("NOT_WRITABLE");
+        assertThat(run("beside-server change_live a.b-c 0 0 3")).isEqualTo("NOT_WRITABLE");
         assertFileIs(OWN);
     }
 
     @Test
     void aLineThatACrashHasLeftGoesAndLaterLinesStay() throws Exception {
         write("own=1\n\n# catamaran: temporary\na.b-c=0\nlater=1\n");
-        run("set-live own 3 0 3");
+        run("beside-server change_live own 3 0 3");
         assertThat(file).content().isEqualTo("own=1\n\nlater=1\n");
     }
 
