@@ -190,7 +190,18 @@ final class KubernetesSetup extends ContainerSetup {
                             : "/nacos/v1/console/health/readiness");
         }
         assertRelease(row.last());
+        // a server is ready before its raft leaders have reached its new address
+        await("an audit that finds the operator's edits at every server")
+                .atMost(Duration.ofMinutes(3))
+                .pollInSameThread()
+                .pollInterval(Duration.ofSeconds(5))
+                .until(this::auditFindsAllEdits);
+    }
+
+    private boolean auditFindsAllEdits() throws IOException {
+        long from = System.currentTimeMillis();
         audit();
+        return figures().since(from).failed(Observation.Kind.EDITS).isEmpty();
     }
 
     /** Does not wait, because the driver must not have ended before this holds. */
