@@ -6,7 +6,7 @@
 
   <groupId>dev.catamaran</groupId>
   <artifactId>catamaran</artifactId>
-  <version>0.4.0</version>
+  <version>0.5.0</version>
   <packaging>pom</packaging>
   <name>Catamaran</name>
   <description>Carries a Nacos cluster from 1.x to 2.x without losing an acknowledged write.</description>

@@ -39,7 +39,7 @@
     <dependency>
       <groupId>dev.catamaran</groupId>
       <artifactId>testcontainers-nacos</artifactId>
-      <version>0.4.0</version>
+      <version>0.5.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>
