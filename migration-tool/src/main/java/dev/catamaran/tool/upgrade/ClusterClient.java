@@ -71,7 +71,15 @@ public interface ClusterClient {
     void routeConfigWrites(String member, boolean toCompanion) throws IOException;
 
     /** Has a Nacos server snapshot the raft group with the switches and the records of 1.4. */
-    void requestSnapshot(String nacos) throws IOException;
+    default void requestSnapshot(String nacos) throws IOException {
+        requestSnapshot(nacos, nacos);
+    }
+
+    /** The same, through another Nacos server's raft client. */
+    void requestSnapshot(String caller, String nacos) throws IOException;
+
+    /** Has a Nacos server snapshot each of its raft groups. */
+    void snapshotAllGroups(String nacos) throws IOException;
 
     /**
      * Lists a sample of the services at every node and sends these canaries, within a few seconds.

@@ -124,6 +124,24 @@ class RestartSequenceTest {
     }
 
     @Test
+    void aServerThatRestartsAfterTheUpgradeFindsTheRecordsAndNoPauseInItsSnapshots() {
+        assertEnds(run, run.upgrade(), Outcome.UPGRADED, "2.5.1", "the roll");
+        assertThat(cluster.machines)
+                .allMatch(machine -> machine.snapshotHasRecords && !machine.snapshotHasPause);
+    }
+
+    @Test
+    void theLastLeaderReconnectsToTheReplacedContainersBeforeItForwardsWritesToThem() {
+        cluster.runsInContainers = true;
+        Machine leader = cluster.leader;
+        assertEnds(run, run.upgrade(), Outcome.UPGRADED, "2.5.1", "the roll");
+        assertThat(cluster.machines)
+                .filteredOn(machine -> !machine.address.equals(leader.address))
+                .hasSize(2)
+                .allMatch(peer -> leader.reconnectedTo.contains(peer.address + " on 2.5.1"));
+    }
+
+    @Test
     void aPausedRollLeavesNoReplicaThatNacos22WouldExpire() {
         run.until = Optional.of("roll-1");
         assertThat(run.upgrade().outcome()).isEqualTo(Outcome.PAUSED);

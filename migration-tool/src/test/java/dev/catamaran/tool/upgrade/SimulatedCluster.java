@@ -86,6 +86,8 @@ final class SimulatedCluster implements ClusterClient, Platform, PlatformInspect
         boolean awaitsSnapshot;
         int snapshots;
         boolean snapshotHasPause;
+        boolean snapshotHasRecords;
+        final Set<String> reconnectedTo = new HashSet<>();
         int starts;
 
         Machine(String address) {
@@ -121,6 +123,8 @@ final class SimulatedCluster implements ClusterClient, Platform, PlatformInspect
     String companion = COMPANION;
     boolean hasHooks = true;
     boolean dropsCalls = true;
+
+    boolean runsInContainers;
     boolean failsWritesWhileDelayed;
     boolean companionRuns;
     boolean schemaApplied;
@@ -513,7 +517,14 @@ final class SimulatedCluster implements ClusterClient, Platform, PlatformInspect
     }
 
     @Override
-    public void requestSnapshot(String nacos) throws IOException {
+    public void snapshotAllGroups(String nacos) throws IOException {
+        reach(nacos).snapshotHasRecords = true;
+        machine(nacos).snapshotHasPause = !storedChecks;
+    }
+
+    @Override
+    public void requestSnapshot(String caller, String nacos) throws IOException {
+        reach(caller).reconnectedTo.add(nacos + " on " + reach(nacos).version);
         forbid(reach(nacos).version.startsWith("1.3."), "Nacos 1.3 was asked for a snapshot");
         reach(nacos).snapshots++;
         machine(nacos).snapshotHasPause = !storedChecks;
@@ -840,7 +851,7 @@ final class SimulatedCluster implements ClusterClient, Platform, PlatformInspect
 
     @Override
     public boolean refusesWhileStopped() {
-        return true;
+        return !runsInContainers;
     }
 
     @Override

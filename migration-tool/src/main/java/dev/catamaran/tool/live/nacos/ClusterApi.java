@@ -131,12 +131,23 @@ public record ClusterApi(Transport transport, ServerKind kind) {
         return nodes.orElse(List.of()).stream().map(Node::address).collect(Collectors.toSet());
     }
 
-    /** Has the group's leader, which has this raft address, take a snapshot. */
-    public void requestSnapshot(String group, String leader) throws IOException {
-        ServerReply reply = raftCommand(group, "doSnapshot", leader).requireOk();
+    /** Has the server with this raft address take a snapshot of the group. */
+    public void requestSnapshot(String group, String raftAddress) throws IOException {
+        ServerReply reply = raftCommand(group, "doSnapshot", raftAddress).requireOk();
         // a failure has status 200 too, and Nacos 3.x gives every outcome the code 0
         if (reply.json().path("code").asInt(-1) != (kind.isV3() ? 0 : 200)) {
             throw reply.unexpected();
+        }
+    }
+
+    /** Has this server, which has this raft address, take a snapshot of each of its groups. */
+    public void snapshotAllGroups(String raftAddress) throws IOException {
+        Set<String> groups = self().map(node -> node.groups().keySet()).orElse(Set.of());
+        if (groups.isEmpty()) {
+            throw new IOException("the server lists no raft groups");
+        }
+        for (String group : groups) {
+            requestSnapshot(group, raftAddress);
         }
     }
 

@@ -33,6 +33,7 @@ import dev.catamaran.tool.upgrade.plan.Planner;
 import dev.catamaran.tool.upgrade.plan.Step;
 import dev.catamaran.tool.upgrade.restart.DoubleWrite;
 import dev.catamaran.tool.upgrade.restart.Outage;
+import dev.catamaran.tool.upgrade.restart.RaftSnapshots;
 import dev.catamaran.tool.upgrade.restart.RestartRunner;
 import dev.catamaran.tool.upgrade.restart.RestartStep;
 import dev.catamaran.tool.upgrade.settings.ConfigReloaders;
@@ -437,7 +438,11 @@ public final class Driver {
             }
             case COMPARE -> {
                 begin(step);
-                return gate.pass(step, allowedMissing) + "; " + changesSinceBackup();
+                String compared = gate.pass(step, allowedMissing) + "; " + changesSinceBackup();
+                if (file.addresses().size() > 1) {
+                    RaftSnapshots.takeAtEveryServer(observer);
+                }
+                return compared;
             }
 
             case DOUBLE_WRITE -> {

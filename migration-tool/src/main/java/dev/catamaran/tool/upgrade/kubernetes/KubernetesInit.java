@@ -40,8 +40,8 @@ public record KubernetesInit(
     @Override
     public Finding unreadable(IOException failure) {
         String remedy =
-                "make kubectl get and kubectl exec work for %s, and name its namespace with"
-                        + " --namespace";
+                "check the name %s and its --namespace with kubectl get statefulsets,deployments,"
+                        + " and check that you may run kubectl exec there";
         return Finding.of("", "kubernetes", failure, remedy.formatted(name));
     }
 

@@ -475,8 +475,9 @@ public final class KubernetesPlatform implements ServerControl {
                     + onDelete;
         }
         if (api().has(Kind.DISRUPTION_BUDGET, with.set().templates().names().upgrade())) {
-            return "The driver controls the servers' pods, and a disruption budget blocks"
-                    + " drains. Apply nothing to it until the upgrade or a rollback has ended.";
+            return "The driver controls the servers' pods, and a disruption budget blocks drains."
+                    + " Change nothing in their workload until the upgrade or a rollback has"
+                    + " ended.";
         }
         if (with.pods().all().stream().anyMatch(Pod::hasAddedClaim)) {
             return "The server's data is now on the PersistentVolumeClaim %s. Keep its mount in your manifest."

@@ -283,7 +283,7 @@ final class NextPodsCheck {
         if (!replaced.isEmpty()) {
             notes.add(
                     CheckResult.DEPLOYMENT
-                            + "The target needs other values for %s. From then on, change them in the Secret that the driver adds."
+                            + "The target needs other values for %s. After the upgrade, change them in the Secret that the driver adds. If that Secret also has a name with the prefix PRIVATE_, change that one."
                                     .formatted(replaced));
         }
     }

@@ -291,9 +291,15 @@ public final class HttpCluster implements ClusterClient, AutoCloseable {
     }
 
     @Override
-    public void requestSnapshot(String nacos) throws IOException {
+    public void requestSnapshot(String caller, String nacos) throws IOException {
         String raft = Member.parse(nacos).orElseThrow().raft();
-        run(nacos, node -> node.cluster().requestSnapshot(ClusterApi.GROUP_OF_1X, raft));
+        run(caller, node -> node.cluster().requestSnapshot(ClusterApi.GROUP_OF_1X, raft));
+    }
+
+    @Override
+    public void snapshotAllGroups(String nacos) throws IOException {
+        String raft = Member.parse(nacos).orElseThrow().raft();
+        run(nacos, node -> node.cluster().snapshotAllGroups(raft));
     }
 
     @Override

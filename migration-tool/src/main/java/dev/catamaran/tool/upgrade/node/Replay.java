@@ -179,8 +179,8 @@ public final class Replay {
         long tookMs = recordingMs + ticker.nowMs() - beganMs;
         if (comparisons.isEmpty()) {
             return SUMMARY
-                    + "no reads, because neither an access log nor a stored config offered one to"
-                    + " compare.";
+                    + "no reads, because there is no logged read and no config that this trial can"
+                    + " serve.";
         }
         String result =
                 changedFields.isEmpty()

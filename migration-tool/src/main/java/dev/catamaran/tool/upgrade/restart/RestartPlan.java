@@ -85,6 +85,9 @@ final class RestartPlan {
         boolean keepsPauseApart =
                 facts.cluster().node(facts.node()).runsRelease(not(NacosReleases::reads1xStore));
 
+        addIf(
+                careful && !step.isStaged() && !facts.has(Condition.STOPPED_ADDRESS_REFUSES),
+                RaftSnapshots.RECONNECT);
         add(ClientAccess.CLOSE);
         addIf(facts.has(CONFIGS), CatchUp.NOTE_CONFIGS);
         addIf(careful && isMember, LeaderTransfer.OFF_MEMBER);
