@@ -78,8 +78,8 @@ public interface ClusterClient {
     /** The same, through another Nacos server's raft client. */
     void requestSnapshot(String caller, String nacos) throws IOException;
 
-    /** Has a Nacos server snapshot each of its raft groups. */
-    void snapshotAllGroups(String nacos) throws IOException;
+    /** Has a Nacos server snapshot its raft groups, except the one with the switches. */
+    void snapshotRecords(String nacos) throws IOException;
 
     /**
      * Lists a sample of the services at every node and sends these canaries, within a few seconds.

@@ -124,10 +124,10 @@ class RestartSequenceTest {
     }
 
     @Test
-    void aServerThatRestartsAfterTheUpgradeFindsTheRecordsAndNoPauseInItsSnapshots() {
+    void aServerThatRestartsAfterTheUpgradeFindsTheRecordsAndThePauseInItsSnapshots() {
         assertEnds(run, run.upgrade(), Outcome.UPGRADED, "2.5.1", "the roll");
         assertThat(cluster.machines)
-                .allMatch(machine -> machine.snapshotHasRecords && !machine.snapshotHasPause);
+                .allMatch(machine -> machine.snapshotHasRecords && machine.snapshotHasPause);
     }
 
     @Test

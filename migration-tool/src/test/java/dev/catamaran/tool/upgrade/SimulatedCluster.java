@@ -517,9 +517,8 @@ final class SimulatedCluster implements ClusterClient, Platform, PlatformInspect
     }
 
     @Override
-    public void snapshotAllGroups(String nacos) throws IOException {
+    public void snapshotRecords(String nacos) throws IOException {
         reach(nacos).snapshotHasRecords = true;
-        machine(nacos).snapshotHasPause = !storedChecks;
     }
 
     @Override

@@ -140,14 +140,16 @@ public record ClusterApi(Transport transport, ServerKind kind) {
         }
     }
 
-    /** Has this server, which has this raft address, take a snapshot of each of its groups. */
-    public void snapshotAllGroups(String raftAddress) throws IOException {
+    /** Has this server, which has this raft address, snapshot each group except that of 1.x. */
+    public void snapshotRecords(String raftAddress) throws IOException {
         Set<String> groups = self().map(node -> node.groups().keySet()).orElse(Set.of());
         if (groups.isEmpty()) {
             throw new IOException("the server lists no raft groups");
         }
         for (String group : groups) {
-            requestSnapshot(group, raftAddress);
+            if (!group.equals(GROUP_OF_1X)) {
+                requestSnapshot(group, raftAddress);
+            }
         }
     }
 

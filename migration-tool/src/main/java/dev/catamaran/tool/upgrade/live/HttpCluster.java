@@ -297,9 +297,9 @@ public final class HttpCluster implements ClusterClient, AutoCloseable {
     }
 
     @Override
-    public void snapshotAllGroups(String nacos) throws IOException {
+    public void snapshotRecords(String nacos) throws IOException {
         String raft = Member.parse(nacos).orElseThrow().raft();
-        run(nacos, node -> node.cluster().snapshotAllGroups(raft));
+        run(nacos, node -> node.cluster().snapshotRecords(raft));
     }
 
     @Override

@@ -12,8 +12,8 @@ import java.util.List;
 /** Asks the servers of a Nacos cluster for raft snapshots. A failure is only a warning. */
 public final class RaftSnapshots {
 
-    /** Longer than the 20 s for which gRPC tries to connect to an address. */
-    private static final Duration LIMIT = Duration.ofSeconds(30);
+    /** gRPC tries an old address for 20 s, and several connections may have one. */
+    private static final Duration LIMIT = Duration.ofSeconds(90);
 
     /**
      * Has every server call the possible next leaders before writes depend on that. A server
@@ -30,11 +30,14 @@ public final class RaftSnapshots {
      * A restarted server reports ready with the data of its last snapshot, and applies its raft log
      * only when the leader has reached it. Nacos takes a snapshot every 30 minutes, so a server
      * that restarts soon after the upgrade could list no persistent instances at all.
+     *
+     * <p>The switches keep their earlier snapshot. That snapshot has the pause of the expiry
+     * checks, which keeps a restarting server from marking live instances unhealthy.
      */
     public static void takeAtEveryServer(Observer observer)
             throws StepFailedException, InterruptedException {
         for (String server : observer.addresses()) {
-            Observer.Action snapshot = () -> observer.cluster().snapshotAllGroups(server);
+            Observer.Action snapshot = () -> observer.cluster().snapshotRecords(server);
             observer.awaitOrWarn(
                     server + " to take raft snapshots",
                     LIMIT,
