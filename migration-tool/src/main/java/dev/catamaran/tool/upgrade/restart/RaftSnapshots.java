@@ -12,7 +12,7 @@ import java.util.List;
 /** Asks the servers of a Nacos cluster for raft snapshots. A failure is only a warning. */
 public final class RaftSnapshots {
 
-    /** gRPC tries an old address for 20 s, and several connections may have one. */
+    /** gRPC tries an old address for 15 s, and several connections may have one. */
     private static final Duration LIMIT = Duration.ofSeconds(90);
 
     /**
