@@ -191,17 +191,20 @@ final class KubernetesSetup extends ContainerSetup {
         }
         assertRelease(row.last());
         // a server is ready before its raft leaders have reached its new address
-        await("an audit that finds the operator's edits at every server")
+        await("an audit that finds the services' settings at every server")
                 .atMost(Duration.ofMinutes(3))
                 .pollInSameThread()
                 .pollInterval(Duration.ofSeconds(5))
-                .until(this::auditFindsAllEdits);
+                .until(this::auditFindsServiceSettings);
     }
 
-    private boolean auditFindsAllEdits() throws IOException {
+    /** At a plain restart, Nacos itself deletes weights and offline flags of gRPC instances. */
+    private boolean auditFindsServiceSettings() throws IOException {
         long from = System.currentTimeMillis();
         audit();
-        return figures().since(from).failed(Observation.Kind.EDITS).isEmpty();
+        return figures().since(from).failed(Observation.Kind.EDITS).stream()
+                .flatMap(audit -> audit.problems().stream())
+                .allMatch(lost -> lost.startsWith("weight ") || lost.startsWith("offline flag "));
     }
 
     /** Does not wait, because the driver must not have ended before this holds. */
