@@ -3,6 +3,7 @@ package dev.catamaran.server.boot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.catamaran.server.MemberPorts;
 import dev.catamaran.server.settings.ServerSettings;
 import dev.catamaran.server.settings.SettingKey;
 import dev.catamaran.server.settings.SettingSources.Raw;
@@ -10,8 +11,6 @@ import dev.catamaran.server.settings.SettingsReader;
 import dev.catamaran.server.settings.SettingsReader.Reading;
 import dev.catamaran.server.startup.StartChecks;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -69,12 +68,14 @@ class DryFinalizeTest {
                                 SettingKey.HOME,
                                 new Raw(home.toString(), "test"),
                                 SettingKey.ADDRESS,
-                                new Raw("127.0.0.1:" + port(), "test")),
+                                new Raw("127.0.0.1:" + MemberPorts.free(), "test")),
                         Map.of("catamaran.legacy.leader-timeout", "1500ms"),
                         Map.of(),
                         Map.of());
         ServerSettings settings = ((Reading.Usable) reading).settings();
-        StartChecks.Outcome.Ready ready = (StartChecks.Outcome.Ready) StartChecks.run(settings);
+        StartChecks.Outcome outcome = StartChecks.run(settings);
+        assertThat(outcome).isInstanceOf(StartChecks.Outcome.Ready.class);
+        StartChecks.Outcome.Ready ready = (StartChecks.Outcome.Ready) outcome;
         return MemberApplication.start(settings, ready, System.nanoTime(), () -> {});
     }
 
@@ -87,11 +88,5 @@ class DryFinalizeTest {
                                 .build(),
                         HttpResponse.BodyHandlers.ofString());
         return response.statusCode() + " " + response.body();
-    }
-
-    private static int port() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 }

@@ -3,6 +3,7 @@ package dev.catamaran.server.boot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.catamaran.server.MemberPorts;
 import dev.catamaran.server.settings.ServerSettings;
 import dev.catamaran.server.settings.SettingKey;
 import dev.catamaran.server.settings.SettingSources.Raw;
@@ -13,8 +14,6 @@ import dev.catamaran.server.transition.HomeLock;
 import dev.catamaran.server.transition.TransitionView.Knowledge;
 import dev.catamaran.server.transition.TransitionWatch;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -49,7 +48,7 @@ final class LiveMember implements AutoCloseable {
     static LiveMember start(Path home, Map<String, String> settings) throws IOException {
         Map<String, String> all = new HashMap<>(settings);
         all.put("catamaran.legacy.leader-timeout", "1500ms");
-        return start(home, all, "127.0.0.1:" + port());
+        return start(home, all, "127.0.0.1:" + MemberPorts.free());
     }
 
     /** Stops this member, and starts it again on the same home and address. */
@@ -88,12 +87,6 @@ final class LiveMember implements AutoCloseable {
                 .until(
                         () -> watch.view().knowledge(),
                         Set.of(Knowledge.APPLIED, Knowledge.FINAL)::contains);
-    }
-
-    private static int port() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 
     <T> T bean(Class<T> type) {

@@ -3,6 +3,7 @@ package dev.catamaran.server.boot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.catamaran.server.MemberPorts;
 import dev.catamaran.server.settings.ServerSettings;
 import dev.catamaran.server.settings.SettingKey;
 import dev.catamaran.server.settings.SettingSources.Raw;
@@ -10,8 +11,6 @@ import dev.catamaran.server.settings.SettingsReader;
 import dev.catamaran.server.settings.SettingsReader.Reading;
 import dev.catamaran.server.startup.StartChecks;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -46,7 +45,7 @@ class OneMemberTest {
 
     @BeforeAll
     static void start() throws IOException {
-        String address = "127.0.0.1:" + port();
+        String address = "127.0.0.1:" + MemberPorts.free();
         base = "http://" + address;
         Reading reading =
                 SettingsReader.read(
@@ -59,7 +58,9 @@ class OneMemberTest {
                         Map.of(),
                         Map.of());
         ServerSettings settings = ((Reading.Usable) reading).settings();
-        StartChecks.Outcome.Ready ready = (StartChecks.Outcome.Ready) StartChecks.run(settings);
+        StartChecks.Outcome outcome = StartChecks.run(settings);
+        assertThat(outcome).isInstanceOf(StartChecks.Outcome.Ready.class);
+        StartChecks.Outcome.Ready ready = (StartChecks.Outcome.Ready) outcome;
         context = MemberApplication.start(settings, ready, System.nanoTime(), () -> {});
     }
 
@@ -116,7 +117,8 @@ class OneMemberTest {
     @Test
     void noticesThatAnInstanceIsGoneAndBelievesClientsWhereNobodyChecks() throws Exception {
         awaitReady();
-        String gone = "?serviceName=checked&ip=127.0.0.1&ephemeral=false&port=" + port();
+        String gone =
+                "?serviceName=checked&ip=127.0.0.1&ephemeral=false&port=" + MemberPorts.free();
         String far = "?serviceName=checked&ip=10.0.0.7&port=80&ephemeral=false&clusterName=far";
         assertThat(send("POST", INSTANCE + gone, "")).isEqualTo("200 ok");
         assertThat(send("POST", INSTANCE + far, "")).isEqualTo("200 ok");
@@ -376,11 +378,5 @@ class OneMemberTest {
                                 .build(),
                         HttpResponse.BodyHandlers.ofString(StandardCharsets.UTF_8));
         return response.statusCode() + " " + response.body();
-    }
-
-    private static int port() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 }

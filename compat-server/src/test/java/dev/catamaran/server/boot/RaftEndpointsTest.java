@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.catamaran.legacyraft.wire.PeerForm;
 import dev.catamaran.legacyraft.wire.WireLimits;
+import dev.catamaran.server.MemberPorts;
 import dev.catamaran.server.member.HttpMemberClient;
 import dev.catamaran.server.settings.ServerSettings;
 import dev.catamaran.server.settings.SettingKey;
@@ -14,7 +15,6 @@ import dev.catamaran.server.startup.StartChecks;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -60,8 +60,8 @@ class RaftEndpointsTest {
 
     @BeforeAll
     static void start() throws IOException {
-        self = "127.0.0.1:" + port();
-        leader = "127.0.0.1:" + port();
+        self = "127.0.0.1:" + MemberPorts.free();
+        leader = "127.0.0.1:" + MemberPorts.free();
         Reading reading =
                 SettingsReader.read(
                         Map.of(
@@ -79,7 +79,9 @@ class RaftEndpointsTest {
                         Map.of(),
                         Map.of());
         ServerSettings settings = ((Reading.Usable) reading).settings();
-        StartChecks.Outcome.Ready ready = (StartChecks.Outcome.Ready) StartChecks.run(settings);
+        StartChecks.Outcome outcome = StartChecks.run(settings);
+        assertThat(outcome).isInstanceOf(StartChecks.Outcome.Ready.class);
+        StartChecks.Outcome.Ready ready = (StartChecks.Outcome.Ready) outcome;
         context = MemberApplication.start(settings, ready, System.nanoTime(), () -> {});
     }
 
@@ -388,22 +390,5 @@ class RaftEndpointsTest {
 
     private static byte[] bytes(String text) {
         return text.getBytes(StandardCharsets.UTF_8);
-    }
-
-    private static int port() throws IOException {
-        // the raft port lies a thousand below
-        for (int tries = 0; tries < 100; tries++) {
-            try (ServerSocket http = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-                    ServerSocket raft =
-                            new ServerSocket(
-                                    http.getLocalPort() - 1000,
-                                    1,
-                                    InetAddress.getLoopbackAddress())) {
-                return raft.getLocalPort() + 1000;
-            } catch (IOException taken) {
-                // another one
-            }
-        }
-        throw new IOException("no two free ports");
     }
 }

@@ -2,6 +2,7 @@ package dev.catamaran.server.boot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.catamaran.server.MemberPorts;
 import dev.catamaran.server.settings.ServerSettings;
 import dev.catamaran.server.settings.SettingKey;
 import dev.catamaran.server.settings.SettingSources.Raw;
@@ -9,8 +10,6 @@ import dev.catamaran.server.settings.SettingsReader;
 import dev.catamaran.server.settings.SettingsReader.Reading;
 import dev.catamaran.server.startup.StartChecks;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -54,7 +53,7 @@ class UnheardMemberTest {
     }
 
     private ConfigurableApplicationContext start() throws IOException {
-        String address = "127.0.0.1:" + port();
+        String address = "127.0.0.1:" + MemberPorts.free();
         Reading reading =
                 SettingsReader.read(
                         Map.of(
@@ -68,7 +67,9 @@ class UnheardMemberTest {
                         Map.of(),
                         Map.of());
         ServerSettings settings = ((Reading.Usable) reading).settings();
-        StartChecks.Outcome.Ready ready = (StartChecks.Outcome.Ready) StartChecks.run(settings);
+        StartChecks.Outcome outcome = StartChecks.run(settings);
+        assertThat(outcome).isInstanceOf(StartChecks.Outcome.Ready.class);
+        StartChecks.Outcome.Ready ready = (StartChecks.Outcome.Ready) outcome;
         return MemberApplication.start(settings, ready, System.nanoTime(), () -> {});
     }
 
@@ -81,11 +82,5 @@ class UnheardMemberTest {
                                         .build(),
                                 HttpResponse.BodyHandlers.ofString());
         return response.statusCode() + " " + response.body();
-    }
-
-    private static int port() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 }

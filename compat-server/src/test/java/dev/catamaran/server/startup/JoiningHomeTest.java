@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.catamaran.judgement.Phase;
+import dev.catamaran.server.MemberPorts;
 import dev.catamaran.server.settings.ServerSettings;
 import dev.catamaran.server.settings.SettingKey;
 import dev.catamaran.server.settings.SettingSources.Raw;
@@ -13,7 +14,6 @@ import dev.catamaran.server.transition.StateFile;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -118,9 +118,7 @@ class JoiningHomeTest {
 
     private ServerSettings settings() throws IOException {
         if (own.isEmpty()) {
-            try (ServerSocket free = new ServerSocket(0)) {
-                own = "127.0.0.1:" + free.getLocalPort();
-            }
+            own = "127.0.0.1:" + MemberPorts.free();
         }
         Map<SettingKey, Raw> line =
                 Map.of(

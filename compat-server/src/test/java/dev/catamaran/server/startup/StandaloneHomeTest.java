@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.catamaran.judgement.UpgradeState;
+import dev.catamaran.server.MemberPorts;
 import dev.catamaran.server.member.lookup.CachedList;
 import dev.catamaran.server.settings.SettingKey;
 import dev.catamaran.server.settings.SettingSources.Raw;
@@ -16,7 +17,6 @@ import dev.catamaran.server.transition.TransitionState;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,9 +40,7 @@ class StandaloneHomeTest {
 
     @BeforeEach
     void prepare() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            self = "127.0.0.1:" + socket.getLocalPort();
-        }
+        self = "127.0.0.1:" + MemberPorts.free();
         other = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     }
 

@@ -2,6 +2,7 @@ package dev.catamaran.server.startup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.catamaran.server.MemberPorts;
 import dev.catamaran.server.settings.ServerSettings;
 import dev.catamaran.server.settings.SettingKey;
 import dev.catamaran.server.settings.SettingSources.Raw;
@@ -30,7 +31,7 @@ class StartChecksTest {
 
     @Test
     void aFreshHomeIsMarkedAndTaken() throws IOException {
-        int port = port();
+        int port = MemberPorts.free();
         Outcome.Ready ready = ready(port);
 
         assertThat(HomeMarker.read(home))
@@ -41,7 +42,7 @@ class StartChecksTest {
 
     @Test
     void aSecondProcessIsToldWhoHasTheHome() throws IOException {
-        Outcome.Ready first = ready(port());
+        Outcome.Ready first = ready(MemberPorts.free());
 
         StartRefusal refusal = refused(Integer.parseInt(own(first)));
 
@@ -60,14 +61,14 @@ class StartChecksTest {
     void aHomeOfAnotherMemberIsRefused() throws IOException {
         new HomeMarker(HomeMarker.FORMAT, "127.0.0.1:9999").write(home);
 
-        assertThat(refused(port()).what()).contains("belongs to member 127.0.0.1:9999");
+        assertThat(refused(MemberPorts.free()).what()).contains("belongs to member 127.0.0.1:9999");
     }
 
     @Test
     void aHomeOfANewerCatamaranIsRefused() throws IOException {
         new HomeMarker(HomeMarker.FORMAT + 1, "127.0.0.1:9999").write(home);
 
-        assertThat(refused(port()).what()).contains("newer Catamaran");
+        assertThat(refused(MemberPorts.free()).what()).contains("newer Catamaran");
     }
 
     @Test
@@ -76,7 +77,7 @@ class StartChecksTest {
         file("data/naming/meta.properties", "term=801\n");
         List<String> before = content("data/naming");
 
-        Outcome.Ready ready = ready(port());
+        Outcome.Ready ready = ready(MemberPorts.free());
 
         assertThat(ready.notes()).anyMatch(note -> note.contains("1.0-1.4"));
         assertThat(content("data/naming")).isEqualTo(before);
@@ -91,7 +92,7 @@ class StartChecksTest {
         file("data/protocol/raft/" + group, "MANIFEST-000004");
         file("data/protocol/raft/nacos_config/log/CURRENT", "MANIFEST-000004");
 
-        Outcome.Ready ready = ready(port());
+        Outcome.Ready ready = ready(MemberPorts.free());
 
         assertThat(ready.notes()).anyMatch(note -> note.contains("raft group of 1.4 kept"));
         assertThat(home.resolve("data/catamaran/backup/real-1.4-1").resolve(group)).exists();
@@ -113,7 +114,7 @@ class StartChecksTest {
         file("data/naming/meta.properties", "#Sat\nterm=4502\n");
         file("data/protocol/raft/nacos_config/log/CURRENT", "x");
 
-        StartRefusal refusal = refused(port());
+        StartRefusal refusal = refused(MemberPorts.free());
 
         assertThat(refusal.what()).contains("do not hold the records");
         assertThat(refusal.todo()).contains("export from a live member first");
@@ -134,7 +135,7 @@ class StartChecksTest {
     void aHomeWithDatumFilesIsRefusedToo() throws IOException {
         file(NAMING + META + ".datum", "{}");
 
-        assertThat(refused(port()).what()).contains("1.3.1 or 1.3.2");
+        assertThat(refused(MemberPorts.free()).what()).contains("1.3.1 or 1.3.2");
     }
 
     /** What 1.3.1 wrote under its second name stays there for good. */
@@ -150,7 +151,7 @@ class StartChecksTest {
     void aHomeOf2xWhoseGroupsCannotBeReadIsRefused() throws IOException {
         file("data/protocol/raft/naming_service_metadata/meta-data/raft_meta", "x");
 
-        assertThat(refused(port()).what()).contains("2.x");
+        assertThat(refused(MemberPorts.free()).what()).contains("2.x");
     }
 
     @Test
@@ -158,17 +159,18 @@ class StartChecksTest {
         String journal = "data/catamaran/rebuild/0123456789ab/journal.json";
         file(journal, "{\"format\":1,\"state\":\"SWAPPING\"}");
 
-        assertThat(refused(port()).todo()).contains("catamaran rebuild status " + home);
+        assertThat(refused(MemberPorts.free()).todo()).contains("catamaran rebuild status " + home);
 
         file(journal, "{\"format\":1,\"state\":\"DONE\"}");
-        ready(port()).lock().close();
+        ready(MemberPorts.free()).lock().close();
     }
 
     @Test
     void aHomeNobodyKnowsIsRefused() throws IOException {
         file("data/something.db", "x");
 
-        assertThat(refused(port()).what()).contains("neither Catamaran's nor a Nacos 1.x");
+        assertThat(refused(MemberPorts.free()).what())
+                .contains("neither Catamaran's nor a Nacos 1.x");
     }
 
     @Test
@@ -200,7 +202,7 @@ class StartChecksTest {
 
     @Test
     void aTornStateIsSetAsideAndTold() throws IOException {
-        int port = port();
+        int port = MemberPorts.free();
         file("data/upgrade.state", "upgraded=false\ncatamaran.phase=JRAFT\n");
         file(NAMING + META, "{}");
 
@@ -216,7 +218,7 @@ class StartChecksTest {
         new StateFile(home, "127.0.0.1:1111").save(TransitionState.START);
         file(NAMING + META, "{}");
 
-        assertThat(refused(port()).what()).contains("belongs to member 127.0.0.1:1111");
+        assertThat(refused(MemberPorts.free()).what()).contains("belongs to member 127.0.0.1:1111");
     }
 
     private Outcome.Ready ready(int port) {
@@ -268,12 +270,6 @@ class StartChecksTest {
     }
 
     private static ServerSocket anyPort() throws IOException {
-        return new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-    }
-
-    private static int port() throws IOException {
-        try (ServerSocket socket = anyPort()) {
-            return socket.getLocalPort();
-        }
+        return new ServerSocket(MemberPorts.free(), 1, InetAddress.getLoopbackAddress());
     }
 }

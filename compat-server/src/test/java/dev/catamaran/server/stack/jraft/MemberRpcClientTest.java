@@ -14,9 +14,7 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.PingRequest;
 import com.alipay.sofa.jraft.rpc.RpcServer;
 import com.alipay.sofa.jraft.util.Endpoint;
 import com.alipay.sofa.jraft.util.RpcFactoryHelper;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import dev.catamaran.server.MemberPorts;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -30,7 +28,7 @@ class MemberRpcClientTest {
     @Test
     void aPortThatDoesNotAnswerIsToldOnceAndOnceMoreWhenItDoes() throws Exception {
         RaftPort.prepare(RaftAccess.MEMBERS);
-        Endpoint peer = new Endpoint("127.0.0.1", freePort());
+        Endpoint peer = new Endpoint("127.0.0.1", MemberPorts.free());
         Logger logger = (Logger) LoggerFactory.getLogger(MemberRpcClient.class);
         ListAppender<ILoggingEvent> told = new ListAppender<>();
         told.start();
@@ -64,11 +62,5 @@ class MemberRpcClientTest {
     private static int ping(RpcClient client, Endpoint peer) throws Exception {
         PingRequest ping = PingRequest.newBuilder().setSendTimestamp(1).build();
         return ((ErrorResponse) client.invokeSync(peer, ping, TIMEOUT_MS)).getErrorCode();
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 }

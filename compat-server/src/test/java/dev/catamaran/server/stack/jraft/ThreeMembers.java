@@ -4,22 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.catamaran.registry.records.RegistryCommand;
+import dev.catamaran.server.MemberPorts;
 import dev.catamaran.server.stack.StackStatus;
 import dev.catamaran.server.stack.WriteOrigin;
 import dev.catamaran.server.stack.WriteResult;
 import dev.catamaran.server.transition.TransitionWatch;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
@@ -69,20 +69,11 @@ final class ThreeMembers implements AutoCloseable {
 
     /** HTTP addresses whose raft ports are free now. */
     static List<String> freeAddresses() throws IOException {
-        List<ServerSocket> held = new ArrayList<>();
-        List<String> found = new ArrayList<>();
-        try {
-            for (int i = 0; i < 3; i++) {
-                ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-                held.add(socket);
-                found.add("127.0.0.1:" + (socket.getLocalPort() + 1000));
-            }
-        } finally {
-            for (ServerSocket socket : held) {
-                socket.close();
-            }
+        Set<String> found = new TreeSet<>();
+        while (found.size() < 3) {
+            found.add("127.0.0.1:" + MemberPorts.free());
         }
-        return found.stream().sorted().toList();
+        return List.copyOf(found);
     }
 
     List<String> addresses() {
