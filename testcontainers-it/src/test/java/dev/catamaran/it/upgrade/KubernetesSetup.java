@@ -191,20 +191,20 @@ final class KubernetesSetup extends ContainerSetup {
         }
         assertRelease(row.last());
         // a server is ready before its raft leaders have reached its new address
-        await("an audit that finds the services' settings at every server")
+        await("an audit that finds the operator's edits at every server")
                 .atMost(Duration.ofMinutes(3))
                 .pollInSameThread()
                 .pollInterval(Duration.ofSeconds(5))
-                .until(this::auditFindsServiceSettings);
+                .until(this::auditFindsEdits);
     }
 
     /** At a plain restart, Nacos itself deletes weights and offline flags of gRPC instances. */
-    private boolean auditFindsServiceSettings() throws IOException {
+    private boolean auditFindsEdits() throws IOException {
         long from = System.currentTimeMillis();
         audit();
         return figures().since(from).failed(Observation.Kind.EDITS).stream()
                 .flatMap(audit -> audit.problems().stream())
-                .allMatch(lost -> lost.startsWith("weight ") || lost.startsWith("offline flag "));
+                .allMatch(Workload::isEditOfGrpcInstance);
     }
 
     /** Does not wait, because the driver must not have ended before this holds. */

@@ -344,6 +344,11 @@ final class Workload {
         }
     }
 
+    /** Whether an audit's finding is the weight or the offline flag of a gRPC instance. */
+    static boolean isEditOfGrpcInstance(String lost) {
+        return lost.startsWith("weight of 127.14.") || lost.startsWith("offline flag of 127.17.");
+    }
+
     /**
      * Edits three services of each protocol, and waits until every server and consumer has that.
      */
