@@ -20,12 +20,12 @@ public final class SecurityNotes {
 
     /** Nacos knows one secret at a time, and Java clients before 2.5.1 keep a refused token. */
     public static final String ROTATION =
-            "A new token secret or server identity applies as soon as application.properties is"
-                + " saved. With authentication enabled, a new secret makes Nacos refuse"
-                + " applications with 403 for up to 4.5 hours, and the instances of HTTP clients"
-                + " expire. So disable authentication, change both on all servers at once, wait one"
-                + " token lifetime, and enable authentication again: see"
-                + " docs/runbooks/change-secrets.md.";
+            "A new token secret or server identity applies as soon as a server reads it, which on"
+                + " hosts is when application.properties is saved. With authentication enabled, a"
+                + " new secret makes Nacos refuse applications with 403 for up to 4.5 hours, and"
+                + " the instances of HTTP clients expire. So disable authentication, change both on"
+                + " all servers at once, wait one token lifetime, and enable authentication again:"
+                + " see docs/runbooks/change-secrets.md.";
 
     /**
      * The secrets in Nacos's archives, images and manual, as they are written and Base64-encoded.

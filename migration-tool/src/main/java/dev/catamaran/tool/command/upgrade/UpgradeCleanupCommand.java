@@ -11,6 +11,7 @@ import dev.catamaran.tool.upgrade.platform.Cleanup;
 import dev.catamaran.tool.upgrade.platform.Cleanup.Kind;
 import dev.catamaran.tool.upgrade.platform.Cleanup.Leftover;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
@@ -129,7 +130,7 @@ final class UpgradeCleanupCommand implements Callable<Integer> {
             kinds.add(Kind.WAY_BACK);
         }
         List<Leftover> chosen = found.stream().filter(one -> one.isRemovable(kinds)).toList();
-        found.forEach(one -> printer.relay(describe(one, chosen.contains(one))));
+        table(found, chosen).forEach(printer::relay);
         if (!chosen.isEmpty() && !yes && !UpgradeRun.typesYes("This cannot be undone.")) {
             printer.print(
                     new Answer("UNCONFIRMED", List.of(), found),
@@ -164,21 +165,40 @@ final class UpgradeCleanupCommand implements Callable<Integer> {
         return done ? ExitCodes.DONE : ExitCodes.FAILED;
     }
 
-    private static String describe(Leftover one, boolean chosen) {
-        String kind = one.kind().name().toLowerCase(Locale.ROOT).replace('_', '-');
-        String why =
-                one.inUse()
-                        ? " (in use)"
-                        : " (--"
-                                + kind.replace("way-back", "backups --old-release")
-                                + " removes it)";
-        return "%-6s %s %-11s %8s  %s%s"
-                .formatted(
-                        chosen ? "remove" : "keep",
-                        one.node(),
-                        kind,
-                        one.megabytes() == 0 ? "" : one.megabytes() + " MB",
-                        one.path(),
-                        chosen ? "" : why);
+    /** The leftovers under a line of headings, or no line if there is none. */
+    static List<String> table(List<Leftover> found, List<Leftover> chosen) {
+        if (found.isEmpty()) {
+            return List.of();
+        }
+        int nodeWidth = found.stream().mapToInt(one -> one.node().length()).reduce(4, Math::max);
+        String columns = "%-6s %-" + nodeWidth + "s %-11s %8s  %s";
+        List<String> lines = new ArrayList<>();
+        lines.add(columns.formatted("Action", "Node", "Kind", "Size", "Path"));
+        for (Leftover one : found) {
+            boolean removes = chosen.contains(one);
+            lines.add(
+                    columns.formatted(
+                            removes ? "remove" : "keep",
+                            one.node(),
+                            label(one.kind()),
+                            one.megabytes() == 0 ? "" : one.megabytes() + " MB",
+                            removes ? one.path() : one.path() + " (" + whyKept(one) + ")"));
+        }
+        return lines;
+    }
+
+    private static String label(Kind kind) {
+        return kind == Kind.WAY_BACK
+                ? "rollback"
+                : kind.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    private static String whyKept(Leftover one) {
+        if (one.inUse()) {
+            return "in use";
+        }
+        return one.kind() == Kind.WAY_BACK
+                ? "--backups --old-release removes it"
+                : "--" + label(one.kind()) + " removes it";
     }
 }
