@@ -52,6 +52,8 @@ final class DeclaredInterface implements AutoCloseable {
         for (String module : Stream.concat(LIBRARIES.stream(), PROGRAMS.stream()).toList()) {
             folders.add(classFolder(module).toUri().toURL());
         }
+        // the harness builds on this module, which the releases before 0.5.0 lack
+        folders.add(classFolder("testcontainers-nacos").toUri().toURL());
         // Catamaran's classes come from the build; third-party classes are shared with the test
         loader =
                 new URLClassLoader(folders.toArray(URL[]::new), getClass().getClassLoader()) {

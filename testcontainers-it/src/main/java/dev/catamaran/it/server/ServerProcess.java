@@ -26,6 +26,8 @@ final class ServerProcess implements RunningServer {
                         .directory(home.toFile())
                         .redirectErrorStream(true)
                         .redirectOutput(ProcessBuilder.Redirect.appendTo(console.toFile()));
+        // a member refuses variables of Catamaran that it does not know, such as the harness's own
+        builder.environment().keySet().removeIf(name -> name.startsWith("CATAMARAN_IT_"));
         builder.environment().putAll(environment);
         return new ServerProcess(builder.start());
     }
