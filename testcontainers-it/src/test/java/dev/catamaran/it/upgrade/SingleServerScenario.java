@@ -19,12 +19,16 @@ record SingleServerScenario(ClusterRun run, Scenario row) {
             config='tenant=shop&group=G&dataId=kept.yaml'
             """;
 
+    /**
+     * The user agent Catamaran-Test marks the one-time calls that the check would otherwise take
+     * for an application's, and rightly refuse.
+     */
     private static final String SEED =
             """
             call POST console/namespaces -A Catamaran-Test -d 'customNamespaceId=shop&namespaceName=Shop&namespaceDesc=kept'
             for value in first second third; do call POST cs/configs -d "$config&content=$value"; done
             call POST cs/configs -H 'betaIps: 127.9.9.9' -d "$config&content=beta-value"
-            call POST ns/service -d 'namespaceId=shop&serviceName=db&protectThreshold=0.5&metadata=team=a'
+            call POST ns/service -A Catamaran-Test -d 'namespaceId=shop&serviceName=db&protectThreshold=0.5&metadata=team=a'
             call POST ns/instance -d 'namespaceId=shop&serviceName=db&ip=127.22.0.1&port=3306&ephemeral=false&weight=7&metadata=role=main'
             sleep 1
             call POST ns/instance -d 'namespaceId=shop&serviceName=db&ip=127.22.0.2&port=3306&ephemeral=false&enabled=false'
