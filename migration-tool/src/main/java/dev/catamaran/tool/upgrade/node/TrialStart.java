@@ -13,6 +13,7 @@ import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.upgrade.Ticker;
 import dev.catamaran.tool.upgrade.callers.ReadSample;
 import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -183,10 +184,31 @@ public record TrialStart(
                             "authentication is enabled, but the trial server did not refuse an"
                                     + " anonymous read");
                 }
+                if (config.kind().isV3()) {
+                    publishAsHttpClient(server, config, content);
+                }
             } finally {
                 deleted = server.call(config.removal());
             }
             deleted.requireOk();
+        }
+    }
+
+    /**
+     * The driver uses the v3 API, so it would not notice a v1 API that fails. On 3.2 that API comes
+     * from a plugin which the operator builds. A server without that API passes, because the check
+     * names its callers.
+     */
+    private static void publishAsHttpClient(LiveServer server, ServedConfig config, String content)
+            throws IOException {
+        ServerReply reply =
+                server.probe(
+                        new ServedConfig(config.group(), config.dataId()).publication(content));
+        if (reply.status() == HttpURLConnection.HTTP_INTERNAL_ERROR) {
+            throw new IOException(
+                    "it answers 500 when an HTTP client publishes a config through the v1 API. If"
+                            + " the target has the legacy adapter, build that jar for this Nacos"
+                            + " release, with -Dmaven.compiler.parameters=true");
         }
     }
 

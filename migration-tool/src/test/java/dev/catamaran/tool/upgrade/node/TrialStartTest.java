@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
@@ -78,6 +79,43 @@ class TrialStartTest {
             assertThat(config.get()).isEmpty();
         } finally {
             open.stop(0);
+        }
+    }
+
+    @Test
+    void failsANacos3WhoseV1ApiIsBrokenButNotOneWithoutThatApi() throws Exception {
+        AtomicReference<String> config = new AtomicReference<>("never published");
+        AtomicInteger v1Status = new AtomicInteger();
+        HttpServer nacos3 =
+                HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        nacos3.createContext(
+                "/",
+                exchange -> {
+                    String form = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
+                    boolean isV1 = exchange.getRequestURI().getPath().contains("/v1/");
+                    if (!isV1 && !exchange.getRequestMethod().equals("GET")) {
+                        config.set(form.replaceFirst(".*content=", ""));
+                    }
+                    String answer =
+                            "{\"code\":0,\"data\":{\"version\":\"3.2.2\",\"content\":\"%s\"}}";
+                    exchange.sendResponseHeaders(isV1 ? v1Status.get() : 200, 0);
+                    exchange.getResponseBody().write(answer.formatted(config).getBytes(UTF_8));
+                    exchange.close();
+                });
+        nacos3.start();
+        try {
+            ServerAddress address =
+                    new ServerAddress(
+                            "http://127.0.0.1:" + nacos3.getAddress().getPort(), "/nacos");
+            v1Status.set(404);
+            TrialStart.exercise(address, Credentials.NONE, NODE);
+
+            v1Status.set(500);
+            assertThatThrownBy(() -> TrialStart.exercise(address, Credentials.NONE, NODE))
+                    .hasMessageContaining("legacy adapter");
+            assertThat(config.get()).isEmpty();
+        } finally {
+            nacos3.stop(0);
         }
     }
 
