@@ -61,6 +61,7 @@
     <failsafe.version>3.3.2</failsafe.version>
     <progressbar.version>0.10.2</progressbar.version>
     <h2.version>2.5.252</h2.version>
+    <commons-compress.version>1.28.0</commons-compress.version>
     <xz.version>1.10</xz.version>
     <jspecify.version>1.0.1</jspecify.version>
     <testcontainers.version>2.0.5</testcontainers.version>
@@ -286,6 +287,11 @@
         <groupId>com.h2database</groupId>
         <artifactId>h2</artifactId>
         <version>${h2.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-compress</artifactId>
+        <version>${commons-compress.version}</version>
       </dependency>
       <dependency>
         <groupId>org.tukaani</groupId>

@@ -1,9 +1,10 @@
 #!/bin/sh
-# pack.sh VERSION NACOS_CLIENT_2_VERSION: packs the built checkout into
+# pack.sh VERSION NACOS_CLIENT_2_VERSION [--jdks=FOLDER,...]: packs the built checkout into
 # target/catamaran-VERSION.tar.gz, with a checksum file. Maven runs it, after listing the libraries.
 set -eu
 cd "$(dirname "$0")/.."
 name=catamaran-$1
+jdks=${3:-}
 stage=release/target/$name
 
 rm -rf "$stage"
@@ -42,3 +43,9 @@ tar -cf "release/target/$name.tar" --owner=0 --group=0 -C release/target "$name"
 gzip -1 "release/target/$name.tar"
 mv "release/target/$name.tar.gz" target
 (cd target && sha256sum "$name.tar.gz" >"$name.tar.gz.sha256")
+
+rm -rf target/with-java
+IFS=,
+for jdk in ${jdks#--jdks=}; do
+    bash release/add-java.sh "$stage" "$jdk" target/with-java
+done

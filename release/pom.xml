@@ -12,6 +12,11 @@
   <packaging>pom</packaging>
   <description>Packs server and tool into target/catamaran-VERSION.tar.gz of the checkout.</description>
 
+  <properties>
+    <!-- JDK or JRE folders, separated by commas. Each gives an archive with that Java in target/with-java. -->
+    <jdks/>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.catamaran</groupId>
@@ -79,6 +84,7 @@
                 <argument>pack.sh</argument>
                 <argument>${project.version}</argument>
                 <argument>${nacos-client-2.version}</argument>
+                <argument>--jdks=${jdks}</argument>
               </arguments>
               <environmentVariables>
                 <JAVA_HOME>${java.home}</JAVA_HOME>

@@ -17,7 +17,6 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import dev.catamaran.tool.config.ConfigBackup;
-import dev.catamaran.tool.explain.logs.TarReader;
 import dev.catamaran.tool.live.HttpClientFactory;
 import dev.catamaran.tool.live.nacos.ServerApi;
 import dev.catamaran.tool.live.nacos.ServerCall;
@@ -85,10 +84,7 @@ class ArchitectureTest {
                     .ignoreDependency(
                             resideInAPackage("..tool.upgrade.."),
                             belongToAnyOf(
-                                    TarReader.class,
-                                    Holdable.class,
-                                    ParameterCheck.class,
-                                    ConfigBackup.class));
+                                    Holdable.class, ParameterCheck.class, ConfigBackup.class));
 
     /**
      * Steps, restarts and gates are the same on every platform, and reach servers through ports.

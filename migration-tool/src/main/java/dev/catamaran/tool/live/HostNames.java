@@ -1,6 +1,8 @@
 package dev.catamaran.tool.live;
 
 import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Optional;
@@ -48,6 +50,17 @@ public final class HostNames {
     /** The address at which the tool's HTTP clients reach this host. */
     public static InetAddress resolve(String host) throws UnknownHostException {
         return RESOLVER.resolve(host)[0];
+    }
+
+    /** Whether the system resolves a host to an address of this machine. */
+    public static boolean isThisMachine(String host) throws SocketException {
+        try {
+            InetAddress address = InetAddress.getByName(host);
+            return address.isLoopbackAddress()
+                    || NetworkInterface.getByInetAddress(address) != null;
+        } catch (UnknownHostException e) {
+            return false;
+        }
     }
 
     public static List<InetAddress> resolveAll(String host) throws UnknownHostException {

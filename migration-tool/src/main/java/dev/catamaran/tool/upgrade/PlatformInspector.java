@@ -84,6 +84,11 @@ public interface PlatformInspector {
         return List.of();
     }
 
+    /** Which servers run on a Java that the driver has brought, for the summary. */
+    default List<String> javaNotes() {
+        return List.of();
+    }
+
     /** The digests of what the servers' MySQL database holds now; none if that is unknown. */
     default Set<String> databaseDigests() throws IOException, InterruptedException {
         return Set.of();

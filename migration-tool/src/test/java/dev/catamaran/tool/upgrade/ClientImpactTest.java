@@ -18,7 +18,8 @@ class ClientImpactTest {
     private static String summary(Simulation run, Result result) {
         return String.join(
                 "\n",
-                new UpgradeReport("job", List.of(), result, run.timeline, List.of()).summary());
+                new UpgradeReport("job", List.of(), result, run.timeline, List.of(), List.of())
+                        .summary());
     }
 
     @Test

@@ -40,7 +40,8 @@ class DeploymentGateTest {
     private String summary(Driver.Result result) {
         return String.join(
                 "\n",
-                new UpgradeReport("job", List.of(), result, run.timeline, List.of()).summary());
+                new UpgradeReport("job", List.of(), result, run.timeline, List.of(), List.of())
+                        .summary());
     }
 
     @Test

@@ -51,16 +51,16 @@ final class UpgradeCheckCommand implements Callable<Integer> {
             if (JobLauncher.isNeeded(session.file())) {
                 return checkInJob(session);
             }
-            List<Finding> programs = session.missingPrograms();
+            List<Finding> obstacles = session.logIn();
             UpgradeOptions.Session due =
-                    programs.isEmpty() ? session.current(Optional.empty()) : session;
+                    obstacles.isEmpty() ? session.current(Optional.empty()) : session;
             UpgradeCheck check =
                     new UpgradeCheck(
                             due.observer(),
-                            programs.isEmpty()
+                            obstacles.isEmpty()
                                     ? due.platformForCheck()
                                     : (name, address, step) -> {});
-            CheckResult result = CheckResult.of(programs).and(check.run(options.accepted()));
+            CheckResult result = CheckResult.of(obstacles).and(check.run(options.accepted()));
             List<String> notes = result.notes();
             return session.printer()
                     .check(result, verbose ? notes : CheckText.withoutRoutine(notes));

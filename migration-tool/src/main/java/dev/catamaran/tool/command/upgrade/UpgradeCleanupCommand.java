@@ -83,6 +83,9 @@ final class UpgradeCleanupCommand implements Callable<Integer> {
             List<Leftover> found;
             try {
                 requireEnded(session);
+                if (!JobLauncher.isNeeded(session.file())) {
+                    session.requireLogin();
+                }
                 found = cleanup.list();
             } catch (IOException | StepFailedException e) {
                 return session.printer().refusal(String.valueOf(e.getMessage()));

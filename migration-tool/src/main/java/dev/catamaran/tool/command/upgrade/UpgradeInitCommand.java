@@ -54,8 +54,9 @@ import picocli.CommandLine.Spec;
         description = {
             "Writes the upgrade file for a running cluster or single server, which is only read.",
             "",
-            "With --ssh it finds each server's home, user, Java and unit, and the file needs no"
-                    + " commands.",
+            "With --to it finds each server's home, user, Java and unit, and the file needs no"
+                    + " commands. Servers on other machines also need --member and --ssh. It asks"
+                    + " for any ssh or sudo password.",
             "",
             "For containers, give the two images and --compose, --statefulset, --deployment or"
                     + " --container. For docker run on other machines, give --member and --ssh"
@@ -70,6 +71,7 @@ import picocli.CommandLine.Spec;
         footer = {
             "",
             "Examples:",
+            "  catamaran upgrade init --to nacos-server-2.5.2.zip",
             "  catamaran upgrade init --member 10.0.0.1:8848 --ssh ops \\",
             "      --to nacos-server-2.5.2.tar.gz",
             "  catamaran upgrade init --container nacos --image catamaran:0.5.0 \\",
@@ -88,7 +90,9 @@ final class UpgradeInitCommand implements Callable<Integer> {
     @Option(
             names = "--member",
             paramLabel = "ADDRESS",
-            description = "Any running Nacos server, as HOST:PORT or a URL.")
+            description =
+                    "Any running Nacos server, as HOST:PORT or a URL. With --to and without --ssh,"
+                            + " the default is 127.0.0.1:8848.")
     private String member = "";
 
     @Option(
@@ -108,8 +112,16 @@ final class UpgradeInitCommand implements Callable<Integer> {
     @Option(
             names = {"--to", "--nacos2"},
             paramLabel = "ARCHIVE",
-            description = "With --ssh: the .tar.gz of the target, on this machine.")
+            description = "The target on this machine: its .zip, .tar.gz or unpacked folder.")
     private @Nullable Path nacos2;
+
+    @Option(
+            names = "--java-archive",
+            paramLabel = "ARCHIVE",
+            description =
+                    "With --to: a JRE 17 or later for hosts that lack one, in place of the driver's"
+                            + " own Java; may be repeated for several processors.")
+    private List<Path> javaArchives = new ArrayList<>();
 
     @Option(
             names = "--ssh-config",
@@ -240,7 +252,7 @@ final class UpgradeInitCommand implements Callable<Integer> {
         Files.writeString(out, file.text(), StandardOpenOption.CREATE_NEW);
         String count =
                 file.nodes().size() == 1 ? "a single server" : file.nodes().size() + " nodes";
-        String next = inContainers || ssh != null ? "Read it" : "Adapt its commands";
+        String next = inContainers || nacos2 != null ? "Read it" : "Adapt its commands";
         List<String> lines = new ArrayList<>(file.notes());
         lines.add("Wrote %s with %s. %s, then run:".formatted(out, count, next));
         lines.add("  catamaran upgrade check " + out);
@@ -270,12 +282,12 @@ final class UpgradeInitCommand implements Callable<Integer> {
         if (then == null) {
             return "";
         }
-        if (!inContainers && !Files.isRegularFile(Path.of(then))) {
+        if (!inContainers && !Files.exists(Path.of(then))) {
             findings.add(
                     new Finding(
                             "",
                             "nacos2-archive",
-                            then + " is not a file",
+                            then + " does not exist",
                             "give --then the archive of Nacos 3.x, as it was downloaded"));
         }
         return "\n# Once the target runs everywhere, a second job rolls on to this release.\nthen: %s\n"
@@ -285,14 +297,20 @@ final class UpgradeInitCommand implements Callable<Integer> {
     }
 
     private NewFile.Source hosts(List<Finding> findings) throws IOException, InterruptedException {
+        if (member.isEmpty() && ssh == null && nacos2 != null) {
+            member = "127.0.0.1:" + Member.DEFAULT_PORT;
+        }
         if (member.isEmpty()) {
             throw wrong(
-                    "Missing required option: '--member=ADDRESS', or else --compose or"
-                            + " --statefulset");
+                    "Missing required option: '--member=ADDRESS', or else --to for a server on this"
+                            + " machine, --compose or --statefulset");
         }
-        if ((ssh == null) != (nacos2 == null)
-                || (ssh == null ? sshConfig != null : example != null)) {
-            throw wrong("Give --ssh USER and --to ARCHIVE together, or else --for KIND");
+        if (nacos2 == null ? ssh != null || !javaArchives.isEmpty() : example != null) {
+            throw wrong(
+                    "Give --to ARCHIVE, with --ssh USER for other machines, or else --for KIND");
+        }
+        if (ssh == null && sshConfig != null) {
+            throw wrong("--ssh-config needs --ssh USER");
         }
 
         ServerAddress address = MemberOptions.address(member, spec);
@@ -302,23 +320,29 @@ final class UpgradeInitCommand implements Callable<Integer> {
         List<Member> members = cluster.members();
         Way way = Way.of(members.size(), cluster.version());
         if (!cluster.version().isEmpty()) {
-            if (ssh == null && way != Way.STAGED) {
+            if (nacos2 == null && way != Way.STAGED) {
                 findings.add(
                         new Finding(
                                 "",
                                 "no-way",
                                 "example commands serve only a cluster of 1.x",
-                                "give --ssh, --container, --compose, --statefulset or"
+                                "give --to, --container, --compose, --statefulset or"
                                         + " --deployment"));
             }
             Finding.ofVia(way, via).ifPresent(findings::add);
         }
-        if (ssh == null || nacos2 == null) {
+        if (nacos2 == null) {
             Example commands = Objects.requireNonNullElse(example, Example.SYSTEMD);
             return found -> found.isEmpty() ? commands.text(members, cluster.contextPath()) : "";
         }
         List<Path> hops = via.stream().map(Path::of).toList();
-        HostsInit init = new HostsInit(ssh, Optional.ofNullable(sshConfig), nacos2, hops);
+        HostsInit init =
+                new HostsInit(
+                        Objects.requireNonNullElse(ssh, ""),
+                        Optional.ofNullable(sshConfig),
+                        nacos2,
+                        hops,
+                        javaArchives);
         return found -> init.text(way, members, cluster.contextPath(), found);
     }
 
@@ -332,6 +356,7 @@ final class UpgradeInitCommand implements Callable<Integer> {
         if (kinds != 1
                 || example != null
                 || nacos2 != null
+                || !javaArchives.isEmpty()
                 || image == null
                 || nacos2Image == null
                 || (namespace != null && workload == null)) {
@@ -424,7 +449,7 @@ final class UpgradeInitCommand implements Callable<Integer> {
             if (e instanceof RefusedException || e.getCause() instanceof RefusedException) {
                 findings.add(
                         new Finding(named, "login", cause, "pass an administrator's credentials"));
-            } else if (ssh != null || !findings.isEmpty()) {
+            } else if (nacos2 != null || !findings.isEmpty()) {
                 findings.add(
                         new Finding(
                                 named, "no-answer", cause, "name a running Nacos 1.3 or later"));

@@ -27,6 +27,7 @@ import dev.catamaran.tool.upgrade.platform.PlatformContext;
 import dev.catamaran.tool.upgrade.platform.ServerControl;
 import dev.catamaran.tool.upgrade.platform.TrialClient;
 import dev.catamaran.tool.upgrade.process.CommandProcess;
+import dev.catamaran.tool.upgrade.process.LoginException;
 import dev.catamaran.tool.upgrade.process.ProcessRunner;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -154,7 +155,34 @@ final class UpgradeOptions {
             return platform(directory());
         }
 
-        List<Finding> missingPrograms() {
+        /**
+         * Asks for the hosts' passwords, and returns what keeps the driver from running here. It
+         * stops at the first refused login, since the next host may count another failure.
+         */
+        List<Finding> logIn() throws IOException, InterruptedException {
+            List<Finding> missing = missingPrograms();
+            if (!missing.isEmpty() || file.deployment().isEmpty()) {
+                return missing;
+            }
+            ServerControl control = control(context(directory()));
+            for (String address : file.addresses()) {
+                try {
+                    control.logIn(address);
+                } catch (LoginException e) {
+                    return List.of(e.finding(address));
+                }
+            }
+            return List.of();
+        }
+
+        void requireLogin() throws IOException, StepFailedException, InterruptedException {
+            List<Finding> obstacles = logIn();
+            if (!obstacles.isEmpty()) {
+                throw StepFailedException.of("the driver cannot run here", obstacles);
+            }
+        }
+
+        private List<Finding> missingPrograms() {
             return ProcessRunner.missingPrograms(file, directory()).stream()
                     .map(
                             program ->

@@ -159,10 +159,7 @@ final class UpgradeRun {
         Path folders = workDir == null ? session.jobs() : workDir;
         UpgradePrinter printer = session.printer();
         try {
-            if (!session.missingPrograms().isEmpty()) {
-                throw StepFailedException.of(
-                        "the driver cannot run here", session.missingPrograms());
-            }
+            session.requireLogin();
             UpgradeJob job =
                     new UpgradeJob(
                             session.observer(),

@@ -2,6 +2,7 @@ package dev.catamaran.tool.explain.logs;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.catamaran.tool.home.Tar;
 import java.io.EOFException;
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -14,6 +15,8 @@ import java.util.Optional;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.tukaani.xz.XZInputStream;
 
 /** Unpacks gzip, xz, zip and tar as a stream. The content tells the format, not the name. */
@@ -59,14 +62,16 @@ final class Archives {
             throw new IOException("it is compressed too many times over");
         }
         Source source = new Source(raw);
-        PushbackInputStream in = new PushbackInputStream(source, TarReader.BLOCK);
-        byte[] head = in.readNBytes(TarReader.BLOCK);
+        PushbackInputStream in = new PushbackInputStream(source, Tar.BLOCK);
+        byte[] head = in.readNBytes(Tar.BLOCK);
         in.unread(head);
         String magic = HexFormat.of().formatHex(head, 0, Math.min(head.length, 8));
-        if (TarReader.isHeader(head)) {
-            TarReader tar = new TarReader(in);
-            for (Optional<String> path = tar.next(); path.isPresent(); path = tar.next()) {
-                visitor.entry(path.get(), tar);
+        if (TarArchiveInputStream.matches(head, head.length)) {
+            TarArchiveInputStream tar = Tar.reader(in);
+            for (TarArchiveEntry one = tar.getNextEntry(); one != null; one = tar.getNextEntry()) {
+                if (one.isFile() && !one.isLink() && !one.isSymbolicLink()) {
+                    visitor.entry(one.getName(), tar);
+                }
             }
             // the checksum of a compressed archive is at its very end
             in.transferTo(OutputStream.nullOutputStream());

@@ -20,7 +20,7 @@ record ContainerNetworks(UpgradeFile file, EnginePlatform platform) implements P
 
     private Bash bash(String address, String... command) {
         DockerEngine engine = platform.engine(address);
-        return Bash.of(engine.programs(), engine.onHost(List.of(command)));
+        return Bash.of(engine.programs(), engine.onHost(List.of(command)), engine::onHost);
     }
 
     @Override

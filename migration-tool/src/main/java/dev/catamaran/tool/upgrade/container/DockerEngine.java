@@ -29,8 +29,10 @@ import tools.jackson.databind.json.JsonMapper;
 public record DockerEngine(ProgramRunner programs, Ssh ssh, String destination) {
 
     /** A login outside the group docker needs sudo. */
-    private static final String WITH_ACCESS =
-            "s=/var/run/docker.sock; [ ! -S $s ] || [ -w $s ] || exec sudo -n \"$@\"; exec \"$@\"";
+    private static final String HAS_ACCESS =
+            "{ s=/var/run/docker.sock; [ ! -S $s ] || [ -w $s ]; }";
+
+    private static final String WITH_ACCESS = HAS_ACCESS + " || exec sudo -n \"$@\"; exec \"$@\"";
 
     public static DockerEngine local(ProgramRunner programs) {
         return new DockerEngine(programs, new Ssh(Optional.empty()), "");
@@ -38,6 +40,18 @@ public record DockerEngine(ProgramRunner programs, Ssh ssh, String destination) 
 
     public boolean isLocal() {
         return destination.isEmpty();
+    }
+
+    /** Asks the operator for any password that the engine's machine needs. */
+    public void logIn() throws IOException, InterruptedException {
+        if (!isLocal()) {
+            ssh.requireRights(destination, "root", HAS_ACCESS);
+        }
+    }
+
+    /** The input for a command from {@link #onHost}. */
+    Input onHost(Input input) {
+        return isLocal() ? input : ssh.input(destination, input);
     }
 
     /** Turns a command into one that runs on the engine's machine. */
@@ -62,9 +76,9 @@ public record DockerEngine(ProgramRunner programs, Ssh ssh, String destination) 
     /** Runs a command, whatever its exit code. */
     public Output attempt(List<String> command, Input input)
             throws IOException, InterruptedException {
-        Output output = programs.ask(onHost(command), input);
+        Output output = programs.ask(onHost(command), onHost(input));
         return output.exitCode() == Ssh.NOT_CONNECTED && !isLocal()
-                ? programs.ask(onHost(command), input)
+                ? programs.ask(onHost(command), onHost(input))
                 : output;
     }
 
@@ -80,7 +94,7 @@ public record DockerEngine(ProgramRunner programs, Ssh ssh, String destination) 
     /** The same for output that may be binary and large. */
     public void stream(List<String> command, Input input, OutputStream out)
             throws IOException, InterruptedException {
-        require(command, programs.ask(onHost(command), input, out));
+        require(command, programs.ask(onHost(command), onHost(input), out));
     }
 
     private String require(List<String> command, Output output) throws IOException {
@@ -97,7 +111,7 @@ public record DockerEngine(ProgramRunner programs, Ssh ssh, String destination) 
         Ssh.retry(
                 Ticker.SYSTEM,
                 line -> {},
-                () -> programs.run(request.command(), request.address(), commands, input));
+                () -> programs.run(request.command(), request.address(), commands, onHost(input)));
     }
 
     /**

@@ -18,6 +18,7 @@ import dev.catamaran.tool.upgrade.plan.NodeState;
 import dev.catamaran.tool.upgrade.plan.Software;
 import dev.catamaran.tool.upgrade.platform.PlatformContext;
 import dev.catamaran.tool.upgrade.platform.PluginJars;
+import dev.catamaran.tool.upgrade.process.LoginException;
 import dev.catamaran.tool.upgrade.traffic.AccessLogScript;
 import dev.catamaran.tool.upgrade.traffic.DelayWrites;
 import java.io.IOException;
@@ -73,6 +74,9 @@ public abstract class EngineCheck {
     protected abstract void save(SavedFiles saved) throws IOException, InterruptedException;
 
     public static Finding unreadable(boolean compose, IOException failure) {
+        if (failure instanceof LoginException login) {
+            return login.finding("");
+        }
         if (failure instanceof DockerEngine.RemoteEngineException) {
             String evidence = "docker is set to an engine on another machine";
             return new Finding("", "engine", evidence, "run the driver on that machine");
@@ -82,8 +86,7 @@ public abstract class EngineCheck {
                         ? "make docker ps and docker compose config work for this user and these"
                                 + " files. Without the plugin docker compose, use catamaran upgrade"
                                 + " init --container"
-                        : "make docker ps work there for this user, directly or with sudo and no"
-                                + " password";
+                        : "make docker ps work there for this user, directly or with sudo";
         return Finding.of("", compose ? "compose" : "docker", failure, remedy);
     }
 
@@ -323,7 +326,7 @@ public abstract class EngineCheck {
 
     private boolean isUsable(DockerEngine engine, String image)
             throws IOException, InterruptedException {
-        if (image.endsWith(".tar.gz")) {
+        if (image.endsWith(".tar.gz") || image.endsWith(".zip")) {
             badImage(image + " is an archive", "name an image; archives serve only hosts");
             return false;
         }

@@ -3,6 +3,7 @@ package dev.catamaran.tool.upgrade.docker;
 import static dev.catamaran.tool.upgrade.container.ContainerShell.HOME;
 import static dev.catamaran.tool.upgrade.file.YamlText.quoted;
 
+import dev.catamaran.tool.live.HostNames;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.schema.DatabaseSettings;
 import dev.catamaran.tool.upgrade.container.Container;
@@ -18,9 +19,6 @@ import dev.catamaran.tool.upgrade.platform.Resources;
 import dev.catamaran.tool.upgrade.process.ProgramRunner;
 import dev.catamaran.tool.upgrade.process.Ssh;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.NetworkInterface;
-import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -60,6 +58,7 @@ public record DockerInit(
     @Override
     public String text(List<Finding> findings) throws IOException, InterruptedException {
         DockerEngine engine = member.map(this::engineOf).orElse(DockerEngine.local(programs));
+        engine.logIn();
         engine.requireUsable();
         Optional<Container> found =
                 container.isEmpty()
@@ -130,10 +129,11 @@ public record DockerInit(
 
     private Optional<Container> find(Member server) throws IOException, InterruptedException {
         DockerEngine engine = engineOf(server);
+        engine.logIn();
         List<Container> running = engine.containers("status=running");
         if (engine.isLocal()) {
             Optional<Container> named = Container.reachedAs(server.host(), running);
-            if (named.isPresent() || !isThisMachine(server.host())) {
+            if (named.isPresent() || !HostNames.isThisMachine(server.host())) {
                 return named;
             }
         }
@@ -148,16 +148,6 @@ public record DockerInit(
                         onHost.stream()
                                 .filter(one -> onHost.size() == 1 || one.nacosPort().equals(port)))
                 .findFirst();
-    }
-
-    private static boolean isThisMachine(String host) throws IOException {
-        try {
-            InetAddress address = InetAddress.getByName(host);
-            return address.isLoopbackAddress()
-                    || NetworkInterface.getByInetAddress(address) != null;
-        } catch (UnknownHostException e) {
-            return false;
-        }
     }
 
     private static Optional<Integer> publishedAs(Container container, int outside) {

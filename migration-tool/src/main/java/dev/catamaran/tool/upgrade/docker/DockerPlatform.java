@@ -95,6 +95,11 @@ public final class DockerPlatform extends EnginePlatform {
     }
 
     @Override
+    public void logIn(String address) throws IOException, InterruptedException {
+        engine(address).logIn();
+    }
+
+    @Override
     protected String name(String address) {
         return hosts.name(address);
     }

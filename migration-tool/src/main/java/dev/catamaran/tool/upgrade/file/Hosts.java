@@ -11,10 +11,15 @@ import java.util.stream.Stream;
  *
  * @param nacos2Archive the distribution to upgrade to, on the driver's machine
  * @param sshConfig a file for {@code ssh -F}
+ * @param javaArchives Javas for hosts on which the driver's own does not run
  * @param inPlace whether the target takes the old home and unit, or gets its own
  */
 public record Hosts(
-        String nacos2Archive, Optional<String> sshConfig, List<Host> machines, boolean inPlace)
+        String nacos2Archive,
+        Optional<String> sshConfig,
+        List<String> javaArchives,
+        List<Host> machines,
+        boolean inPlace)
         implements Deployment {
 
     public static final String IN_PLACE = "in-place";
@@ -26,7 +31,7 @@ public record Hosts(
     /**
      * One node. Paths are absolute, on that machine.
      *
-     * @param ssh the destination for ssh
+     * @param ssh the destination for ssh; empty for the driver's own machine
      * @param home the home of Nacos 1.x, which the member takes over
      * @param user the user that runs the servers
      * @param unit the systemd unit of Nacos 1.x, or {@link #NONE} for a bare {@code startup.sh}
@@ -50,6 +55,11 @@ public record Hosts(
         public String ip() {
             return ipOf(address);
         }
+
+        /** Who the driver is on that machine, for messages. */
+        public String login() {
+            return ssh.isEmpty() ? "the current user" : ssh;
+        }
     }
 
     /** The node with this address, or for the companion's address the first node on its host. */
@@ -67,7 +77,10 @@ public record Hosts(
 
     @Override
     public List<String> programs() {
-        return List.of("ssh", "tar");
+        return machines.stream()
+                .map(host -> host.ssh().isEmpty() ? "setsid" : "ssh")
+                .distinct()
+                .toList();
     }
 
     @Override
@@ -77,7 +90,7 @@ public record Hosts(
 
     @Override
     public Deployment withTarget(String target) {
-        return new Hosts(target, sshConfig, machines, inPlace);
+        return new Hosts(target, sshConfig, javaArchives, machines, inPlace);
     }
 
     @Override

@@ -41,21 +41,29 @@ final class HostsReader {
                     "'%s' is no layout. Write in-place or separate."
                             .formatted(SavedText.visible(layout.text())));
         }
+        List<String> javas = new ArrayList<>();
+        YamlValue named = keys.get("java-archives");
+        if (named != null && !named.isEmpty()) {
+            for (YamlValue item : named.list("a list of JRE archives, such as [jre-17.tar.gz]")) {
+                javas.add(item.path());
+            }
+        }
         return new Hosts(
                 archive.text(),
                 config == null ? Optional.empty() : Optional.of(config.text()),
+                List.copyOf(javas),
                 List.copyOf(hosts),
                 layout != null && layout.text().equals(Hosts.IN_PLACE));
     }
 
     private static Host host(YamlValue item, String address) throws InvalidFileException {
-        item.map(KEYS);
+        boolean local = !item.map(KEYS).containsKey("ssh");
         String heap = value(item, "heap", "(?i)[1-9]\\d{0,5}[mg]", "a size such as 2g or 512m");
         int amount = Integer.parseInt(heap.substring(0, heap.length() - 1));
         Host host =
                 new Host(
                         address,
-                        value(item, "ssh", SSH, SSH_HINT),
+                        local ? "" : value(item, "ssh", SSH, SSH_HINT),
                         value(item, "home", PATH, PATH_HINT),
                         value(item, "user", "\\w[\\w.-]*", "a user's name"),
                         value(item, "unit", "none|\\w[\\w.@-]*", "a systemd unit, or none"),

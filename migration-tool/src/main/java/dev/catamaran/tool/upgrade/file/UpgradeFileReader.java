@@ -52,6 +52,7 @@ public final class UpgradeFileReader {
                     "hooks",
                     "nacos2",
                     "ssh-config",
+                    "java-archives",
                     "layout",
                     "compose",
                     "docker",
@@ -222,7 +223,7 @@ public final class UpgradeFileReader {
         for (Map.Entry<String, YamlValue> key : keys.entrySet()) {
             String owner =
                     switch (key.getKey()) {
-                        case "nacos2", "ssh-config", "layout" -> "hosts";
+                        case "nacos2", "ssh-config", "java-archives", "layout" -> "hosts";
                         case "commands", "compose", "docker", "kubernetes" -> key.getKey();
                         default -> platform;
                     };

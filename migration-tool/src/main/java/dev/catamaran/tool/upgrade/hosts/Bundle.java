@@ -2,9 +2,9 @@ package dev.catamaran.tool.upgrade.hosts;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.catamaran.tool.home.HomeCopy;
+import dev.catamaran.tool.home.Tar;
+import dev.catamaran.tool.upgrade.process.CommandProcess.Input;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
@@ -51,8 +51,10 @@ record Bundle(SortedMap<String, Path> files) {
     static Bundle ofJava() throws IOException {
         Path home = Path.of(System.getProperty("java.home"));
         SortedMap<String, Path> files = new TreeMap<>(Map.of("release", home.resolve("release")));
-        for (String folder : new String[] {"bin/", "conf/", "lib/"}) {
-            addTree(files, folder, home.resolve(folder));
+        for (String folder : new String[] {"bin/", "conf/", "lib/", "legal/"}) {
+            if (Files.isDirectory(home.resolve(folder))) {
+                addTree(files, folder, home.resolve(folder));
+            }
         }
         files.remove("lib/src.zip");
         return new Bundle(files);
@@ -68,34 +70,31 @@ record Bundle(SortedMap<String, Path> files) {
 
     /** Tells whether a node has these very files already. */
     String stamp() throws IOException {
+        return stamp(
+                out -> {
+                    for (Map.Entry<String, Path> file : files.entrySet()) {
+                        out.write(file.getKey().getBytes(UTF_8));
+                        Files.copy(file.getValue(), out);
+                    }
+                });
+    }
+
+    static String stamp(Input content) throws IOException {
         CRC32C checksum = new CRC32C();
-        try (OutputStream sink =
-                new CheckedOutputStream(OutputStream.nullOutputStream(), checksum)) {
-            for (Map.Entry<String, Path> file : files.entrySet()) {
-                sink.write(file.getKey().getBytes(UTF_8));
-                Files.copy(file.getValue(), sink);
-            }
-        }
+        content.writeTo(new CheckedOutputStream(OutputStream.nullOutputStream(), checksum));
         return Long.toHexString(checksum.getValue());
     }
 
-    /** Writes a tar archive, by this machine's tar over a folder of links. */
     void writeTar(OutputStream out) throws IOException {
-        Path links = Files.createTempDirectory("catamaran-bundle");
-        try {
-            for (Map.Entry<String, Path> file : files.entrySet()) {
-                Path link = links.resolve(file.getKey());
-                Files.createDirectories(link.resolveSibling(".").normalize());
-                Files.createSymbolicLink(link, file.getValue());
-            }
-            ProcessBuilder tar =
-                    new ProcessBuilder("tar", "-chf", "-", "-C", links.toString(), ".")
-                            .redirectError(ProcessBuilder.Redirect.INHERIT);
-            try (InputStream archive = tar.start().getInputStream()) {
-                archive.transferTo(out);
-            }
-        } finally {
-            HomeCopy.remove(links);
-        }
+        Tar.write(
+                out,
+                tar -> {
+                    for (Map.Entry<String, Path> file : files.entrySet()) {
+                        tar.add(
+                                file.getKey(),
+                                file.getValue(),
+                                Files.isExecutable(file.getValue()));
+                    }
+                });
     }
 }

@@ -20,10 +20,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * One action of the host scripts, ready to be started over ssh. The scripts and their variables
+ * One action of the host scripts, ready to be started on its host. The scripts and their variables
  * travel on standard input, so no login shell reads an operator's text.
  */
-record HostAction(List<String> command, byte[] script) {
+record HostAction(List<String> command, Input script) {
 
     /** The scripts of each layout, which every poll sends. */
     private static final Map<String, String> SCRIPTS = new ConcurrentHashMap<>();
@@ -41,7 +41,8 @@ record HostAction(List<String> command, byte[] script) {
         String remote =
                 "bash -c 'eval \"$(dd bs=%d count=1 iflag=fullblock 2>/dev/null)\"' catamaran-%s"
                         .formatted(script.length, action.get(0));
-        return new HostAction(ssh.command(destination, remote), script);
+        return new HostAction(
+                ssh.command(destination, remote), ssh.input(destination, out -> out.write(script)));
     }
 
     /** The functions of all actions, and the call of the one that the arguments name. */
@@ -66,7 +67,7 @@ record HostAction(List<String> command, byte[] script) {
     /** The script, followed by the action's own input. */
     Input followedBy(Input rest) {
         return out -> {
-            out.write(script);
+            script.writeTo(out);
             rest.writeTo(out);
         };
     }

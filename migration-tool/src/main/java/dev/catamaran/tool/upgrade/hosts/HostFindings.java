@@ -243,6 +243,16 @@ final class HostFindings {
         return mode.isEmpty() ? Optional.empty() : Optional.of(added + readers);
     }
 
+    /** A line for the summary, if Nacos runs on a Java that the driver has copied. */
+    static Optional<String> ofCopiedJava(Facts facts) {
+        return Optional.of(facts.text("copied-java"))
+                .filter(folder -> !folder.isEmpty())
+                .map(
+                        folder ->
+                                "Nacos runs on the Java %s that the driver copied to %s, which no package manager updates. See \"Update a copied Java\" in docs/runbooks/hosts.md."
+                                        .formatted(facts.text("copied-version"), folder));
+    }
+
     /** Whether the console of Nacos 3.x could not listen. */
     static Optional<Finding> ofConsole(Host host, Facts facts) {
         String evidence =
@@ -283,16 +293,15 @@ final class HostFindings {
             add(
                     "rights",
                     "%s cannot act as the user %s: %s"
-                            .formatted(host.ssh(), host.user(), facts.text("sudo")),
-                    "correct user, log in as that user, or allow sudo without a password and"
-                            + " without a terminal");
+                            .formatted(host.login(), host.user(), facts.text("sudo")),
+                    "correct user, log in as that user, or allow sudo, without requiretty");
             return findings;
         }
         if (!host.unit().equals(Hosts.NONE) && !facts.is("root")) {
             add(
                     "rights",
-                    host.ssh() + " cannot control systemd units: " + facts.text("sudo"),
-                    "log in as root, or allow sudo without a password and without a terminal");
+                    host.login() + " cannot control systemd units: " + facts.text("sudo"),
+                    "log in as root, or allow sudo, without requiretty");
         }
         if (!facts.is("home-found")) {
             add("home", host.home() + " has no folder conf", "correct home in the file");
@@ -337,9 +346,13 @@ final class HostFindings {
         if (facts.number("java") < LEAST_JAVA && !copiesJava(host)) {
             add(
                     "java",
-                    "%s is no Java %d or later that %s can run"
-                            .formatted(host.java(), LEAST_JAVA, host.user()),
-                    "correct java, or write %s/java to have this machine's copied"
+                    "%s is no Java %d or later that %s can run%s"
+                            .formatted(
+                                    host.java(),
+                                    LEAST_JAVA,
+                                    host.user(),
+                                    JavaRuntime.obstacle(facts).map(": "::concat).orElse("")),
+                    "correct java, or write %s/java to have the driver copy one"
                             .formatted(host.dir()));
         }
         int neededMb =

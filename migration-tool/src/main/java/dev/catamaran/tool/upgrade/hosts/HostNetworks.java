@@ -36,7 +36,11 @@ final class HostNetworks implements PacketFilter.Nodes {
 
     @Override
     public Bash shell(String address) {
-        return Bash.of(programs, ssh.command(hosts.at(address).orElseThrow().ssh(), "bash -s"));
+        String destination = hosts.at(address).orElseThrow().ssh();
+        return Bash.of(
+                programs,
+                ssh.command(destination, "bash -s"),
+                input -> ssh.input(destination, input));
     }
 
     /** A host with several addresses may call from another one than it is listed by. */

@@ -34,6 +34,7 @@ import tools.jackson.databind.json.JsonMapper;
  * database and ports run on the node. A host that fails is left out of the later checks.
  *
  * @param via the archives of the releases that a roll passes
+ * @param javaArchives the Javas that the operator has named for the hosts
  * @param hasLogin whether the operator gave an admin's login
  * @param accepted the settings whose loss the operator accepts
  */
@@ -42,6 +43,7 @@ record HostsCheck(
         Path archive,
         PluginJars plugins,
         List<Path> via,
+        List<Path> javaArchives,
         boolean hasLogin,
         Set<String> accepted,
         Consumer<String> log) {
@@ -60,13 +62,24 @@ record HostsCheck(
                 findings.isEmpty()
                         ? Stream.concat(hops.keySet().stream(), target.stream()).toList()
                         : List.of();
+        Map<String, SoftwareArchive> passed = new LinkedHashMap<>();
+        for (Map.Entry<String, Path> hop : hops.entrySet()) {
+            passed.put(hop.getKey(), Nacos2Archive.open(hop.getValue()));
+        }
+        List<JavaRuntime> javas = JavaRuntime.available(javaArchives, findings);
+        Optional<Programs> programs =
+                findings.isEmpty()
+                        ? Optional.of(new Programs(Nacos2Archive.open(archive), passed, javas))
+                        : Optional.empty();
         Map<RemoteHost, Facts> reached = new LinkedHashMap<>();
         Map<String, NodeSettings> settings = new LinkedHashMap<>();
         String salt = UUID.randomUUID().toString();
         CheckResult databases = CheckResult.NOTHING;
         for (NodeResult result :
                 Parallel.map(
-                        nodes, nodes.size(), node -> check(node, cluster, releases, hops, salt))) {
+                        nodes,
+                        nodes.size(),
+                        node -> check(node, cluster, releases, programs, salt))) {
             findings.addAll(result.findings());
             databases = databases.and(result.database());
             if (result.settings().isPresent()) {
@@ -113,6 +126,10 @@ record HostsCheck(
         return Optional.empty();
     }
 
+    /** What the hosts get, besides Catamaran and the plugins. */
+    private record Programs(
+            SoftwareArchive target, Map<String, SoftwareArchive> hops, List<JavaRuntime> javas) {}
+
     /** What one host has shown. It has no settings if the check ended before they were read. */
     private record NodeResult(
             RemoteHost node,
@@ -125,7 +142,7 @@ record HostsCheck(
             RemoteHost node,
             ClusterState cluster,
             List<String> releases,
-            Map<String, Path> hops,
+            Optional<Programs> programs,
             String salt)
             throws InterruptedException {
         String address = node.host().address();
@@ -150,9 +167,13 @@ record HostsCheck(
                     output.exitCode() == 0
                             ? HostFindings.ofAccess(node.host(), facts, runsOldRelease)
                             : List.of(unreachable(address, node.host().ssh(), output)));
-            if (findings.isEmpty() && !releases.isEmpty()) {
-                node.install(facts, archive, plugins, log);
-                for (Map.Entry<String, Path> hop : hops.entrySet()) {
+            if (findings.isEmpty() && programs.isPresent()) {
+                node.installJava(facts, programs.get().javas(), log).ifPresent(findings::add);
+            }
+            if (findings.isEmpty() && programs.isPresent()) {
+                node.install(facts, programs.get().target(), plugins, log);
+                Map<String, SoftwareArchive> hops = programs.get().hops();
+                for (Map.Entry<String, SoftwareArchive> hop : hops.entrySet()) {
                     node.installHop(facts, hop.getKey(), hop.getValue(), log);
                 }
                 String passed = String.join(" ", hops.keySet());
@@ -174,8 +195,7 @@ record HostsCheck(
                 }
             }
         } catch (IOException e) {
-            String remedy =
-                    "repair that; if it concerns Java, install Java 17 there and name it as java";
+            String remedy = "repair that, and run the check again";
             findings.add(Finding.of(address, "node-unusable", e, remedy));
         }
         return new NodeResult(node, facts, settings, findings, database);
@@ -214,11 +234,16 @@ record HostsCheck(
         return new Finding(
                 address,
                 "ssh",
-                "ssh %s fails: %s".formatted(destination, output.error()),
+                "%s fails: %s"
+                        .formatted(
+                                destination.isEmpty()
+                                        ? "a shell on this machine"
+                                        : "ssh " + destination,
+                                output.error()),
                 output.exitCode() != Ssh.NOT_CONNECTED
                         ? "the node needs Linux, and an ssh user who may run bash"
-                        : "make ssh work without a prompt. That needs a running sshd, a key or an"
-                                + " agent, and a known host key");
+                        : "make that ssh command work. Ports, keys and jump hosts come from your"
+                                + " ssh configuration, or from --ssh-config");
     }
 
     /** The JSON that a verb printed, after whatever the login's profile did. */

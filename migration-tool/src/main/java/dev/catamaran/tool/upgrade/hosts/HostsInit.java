@@ -4,6 +4,7 @@ import static dev.catamaran.tool.upgrade.file.YamlText.quoted;
 import static java.util.Objects.requireNonNull;
 
 import dev.catamaran.registry.settings.SavedText;
+import dev.catamaran.tool.live.HostNames;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.upgrade.file.Example;
 import dev.catamaran.tool.upgrade.file.Hosts;
@@ -12,6 +13,7 @@ import dev.catamaran.tool.upgrade.plan.Finding;
 import dev.catamaran.tool.upgrade.platform.Resources;
 import dev.catamaran.tool.upgrade.process.CommandProcess;
 import dev.catamaran.tool.upgrade.process.CommandProcess.Output;
+import dev.catamaran.tool.upgrade.process.LoginException;
 import dev.catamaran.tool.upgrade.process.Ssh;
 import dev.catamaran.tool.upgrade.traffic.AccessLogScript;
 import dev.catamaran.tool.upgrade.traffic.DelayWrites;
@@ -22,16 +24,21 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Looks at each server's host over ssh, and writes the upgrade file. It changes nothing there.
+ * Looks at each server's host, and writes the upgrade file. It changes nothing there.
  *
- * @param login the user for ssh
+ * @param login the user for ssh; empty if the servers run on this machine
  * @param via the archives of the releases that a roll passes
  */
 public record HostsInit(
-        String login, Optional<Path> sshConfig, Path nacos2Archive, List<Path> via) {
+        String login,
+        Optional<Path> sshConfig,
+        Path nacos2Archive,
+        List<Path> via,
+        List<Path> javaArchives) {
 
     private static final Duration LIMIT = Duration.ofMinutes(1);
 
@@ -40,9 +47,10 @@ public record HostsInit(
 
     /** The file's text, which counts only if no finding is added. */
     public String text(Way way, List<Member> members, String contextPath, List<Finding> findings)
-            throws InterruptedException {
+            throws IOException, InterruptedException {
         Optional<String> target = Nacos2Archive.release(nacos2Archive, way == Way.STAGED, findings);
         via.forEach(archive -> Nacos2Archive.release(archive, false, findings));
+        JavaRuntime.available(javaArchives, findings);
         StringBuilder nodes = new StringBuilder();
         Map<String, HostAction> accessLogs = new LinkedHashMap<>();
         String layout =
@@ -51,14 +59,22 @@ public record HostsInit(
                         + Hosts.IN_PLACE;
         for (Member member : members) {
             String address = member.toString();
-            String destination = login + "@" + member.host().replaceAll("[\\[\\]]", "");
-            Output output = discover(member, destination);
+            String destination;
+            Output output;
+            try {
+                destination = destination(member);
+                output = discoverWithRights(member, destination, findings.isEmpty());
+            } catch (LoginException e) {
+                findings.add(e.finding(address));
+                break;
+            }
             Facts facts = Facts.parse(output.out());
             if (output.exitCode() != 0) {
                 findings.add(HostsCheck.unreachable(address, destination, output));
             } else if (facts.text("home").isEmpty()) {
                 String evidence =
-                        destination + " sees no Nacos process with -Dnacos.home on that port";
+                        (destination.isEmpty() ? "the current user" : destination)
+                                + " sees no Nacos process with -Dnacos.home on that port";
                 String remedy = "start Nacos by its startup.sh, or log in as the user that runs it";
                 findings.add(new Finding(address, "no-process", evidence, remedy));
             } else {
@@ -76,7 +92,7 @@ public record HostsInit(
                                             address, SavedText.visible(obstacle), Hosts.SEPARATE);
                 }
                 String release = way == Way.STAGED ? "2" : target.orElse("");
-                nodes.append(node(address, destination, facts, release));
+                nodes.append(node(address, destination, facts, release, nacos2Archive));
             }
         }
         if (!findings.isEmpty()) {
@@ -84,6 +100,12 @@ public record HostsInit(
         }
         String local = "nacos2: " + quoted(absolute(nacos2Archive));
         local += sshConfig.map(file -> "\nssh-config: " + quoted(absolute(file))).orElse("");
+        if (!javaArchives.isEmpty()) {
+            local +=
+                    javaArchives.stream()
+                            .map(archive -> quoted(absolute(archive)))
+                            .collect(Collectors.joining(", ", "\njava-archives: [", "]"));
+        }
         List<String> archives = via.stream().map(HostsInit::absolute).toList();
         return Resources.text("hosts/upgrade.yaml").formatted(local, layout, nodes)
                 + way.settings(Example.companion(members), contextPath, archives)
@@ -101,9 +123,49 @@ public record HostsInit(
         return file.toAbsolutePath().normalize().toString();
     }
 
+    /** Empty for a server on this machine, unless the operator has named another user for it. */
+    private String destination(Member member) throws IOException, InterruptedException {
+        boolean here = HostNames.isThisMachine(member.host());
+        if (login.isEmpty() && !here) {
+            throw new LoginException(
+                    "ssh", member.host() + " is not this machine", "name a login with --ssh USER");
+        }
+        // ssh may lead elsewhere from a local address, as from a container or through a tunnel
+        boolean local =
+                login.isEmpty()
+                        || (here
+                                && sshConfig.isEmpty()
+                                && login.equals(System.getProperty("user.name"))
+                                && !Facts.parse(discover(member, "").out()).text("home").isEmpty());
+        return local ? "" : login + "@" + member.host().replaceAll("[\\[\\]]", "");
+    }
+
+    /**
+     * A first look tells which rights the server needs, and a second one uses them.
+     *
+     * @param answers whether the server is known to run, so that only root could see it if the
+     *     login cannot
+     */
+    private Output discoverWithRights(Member member, String destination, boolean answers)
+            throws IOException, InterruptedException {
+        Ssh ssh = new Ssh(sshConfig);
+        ssh.connect(destination);
+        Output first = discover(member, destination);
+        Facts facts = Facts.parse(first.out());
+        if (first.exitCode() != 0 || (facts.text("home").isEmpty() && !answers)) {
+            return first;
+        }
+        RemoteHost.requireRights(ssh, destination, facts.text("user"), facts.text("unit"));
+        return discover(member, destination);
+    }
+
     private Output discover(Member member, String destination) throws InterruptedException {
         Map<String, String> variables =
-                Map.of("port", Integer.toString(member.port()), "user", login);
+                Map.of(
+                        "port",
+                        Integer.toString(member.port()),
+                        "user",
+                        destination.isEmpty() ? System.getProperty("user.name") : login);
         try {
             return run(
                     HostAction.of(new Ssh(sshConfig), destination, variables, List.of("discover")));
@@ -114,7 +176,8 @@ public record HostsInit(
     }
 
     /** The entry of a node, whose new home ends in this release. */
-    static String node(String address, String destination, Facts facts, String release) {
+    static String node(
+            String address, String destination, Facts facts, String release, Path source) {
         String home = facts.text("home");
         String base =
                 facts.is("beside-home")
@@ -130,9 +193,14 @@ public record HostsInit(
         String heap =
                 facts.text("heap").matches("(?i)[1-9]\\d{0,5}[mg]") ? facts.text("heap") : "2g";
         String stem = release.equals("2") ? base : base.replaceFirst("-[\\d.]+$", "");
+        String target = stem + "-" + release;
+        if (source.toAbsolutePath().normalize().startsWith(target)) {
+            // the operator has unpacked the download there, and the driver needs a folder of its
+            // own
+            target += "-new";
+        }
         return """
-          - address: %s
-            ssh: %s
+          - address: %s%s
             home: %s
             user: %s
             unit: %s
@@ -143,13 +211,13 @@ public record HostsInit(
         """
                 .formatted(
                         quoted(address),
-                        quoted(destination),
+                        destination.isEmpty() ? "" : "\n    ssh: " + quoted(destination),
                         quoted(home),
                         quoted(facts.text("user")),
                         quoted(facts.text("unit")),
                         quoted(java),
                         quoted(base + "-upgrade"),
-                        quoted(stem + "-" + release),
+                        quoted(target),
                         heap);
     }
 }

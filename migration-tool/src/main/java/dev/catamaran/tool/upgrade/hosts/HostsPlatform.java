@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.catamaran.registry.settings.ProcessSettings;
 import dev.catamaran.tool.companion.SuccessorSettings;
 import dev.catamaran.tool.live.Credentials;
+import dev.catamaran.tool.live.HostNames;
 import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.TrafficControl;
 import dev.catamaran.tool.upgrade.file.Hosts;
@@ -25,6 +26,7 @@ import dev.catamaran.tool.upgrade.platform.ServerRole;
 import dev.catamaran.tool.upgrade.process.CommandProcess;
 import dev.catamaran.tool.upgrade.process.CommandProcess.Input;
 import dev.catamaran.tool.upgrade.process.CommandProcess.Output;
+import dev.catamaran.tool.upgrade.process.LoginException;
 import dev.catamaran.tool.upgrade.process.Ssh;
 import dev.catamaran.tool.upgrade.settings.SettingsControl;
 import dev.catamaran.tool.upgrade.traffic.AccessLogScript;
@@ -34,6 +36,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,7 +46,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The platform {@code hosts}: each call runs actions of the host scripts over ssh. */
+/** The platform {@code hosts}: each call runs actions of the host scripts on a node. */
 public final class HostsPlatform implements ServerControl {
 
     private static final Duration QUESTION_LIMIT = Duration.ofSeconds(5);
@@ -68,6 +71,19 @@ public final class HostsPlatform implements ServerControl {
 
     private List<RemoteHost> nodes() {
         return file.addresses().stream().map(this::at).toList();
+    }
+
+    @Override
+    public void logIn(String address) throws IOException, InterruptedException {
+        Hosts.Host host = at(address).host();
+        // a file that was written on a server may have been copied to another machine
+        if (host.ssh().isEmpty() && !HostNames.isThisMachine(host.ip())) {
+            throw new LoginException(
+                    "ssh",
+                    "the node has no key ssh, and %s is not this machine".formatted(host.ip()),
+                    "run the driver on that host, or write ssh: USER@HOST for the node");
+        }
+        RemoteHost.requireRights(ssh(), host.ssh(), host.user(), host.unit());
     }
 
     @Override
@@ -307,6 +323,7 @@ public final class HostsPlatform implements ServerControl {
                         archive(),
                         plugins,
                         via,
+                        hosts.javaArchives().stream().map(context.directory()::resolve).toList(),
                         context.hasLogin(),
                         accepted,
                         context.log())
@@ -402,6 +419,22 @@ public final class HostsPlatform implements ServerControl {
                               + " JAVA_HOME and the variables of conf/catamaran.env, and run the"
                               + " new bin/startup.sh with the same -m.");
         return left;
+    }
+
+    @Override
+    public List<String> javaNotes() {
+        Set<String> notes = new LinkedHashSet<>();
+        for (String address : file.addresses()) {
+            try {
+                Facts facts = Facts.parse(askBriefly(address, "copied-java").outOrFail(""));
+                HostFindings.ofCopiedJava(facts).ifPresent(notes::add);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            } catch (IOException unknown) {
+                notes.add("the Java of %s could not be read.".formatted(address));
+            }
+        }
+        return List.copyOf(notes);
     }
 
     private Optional<String> secretFileNote(String address) {

@@ -1,23 +1,17 @@
 package dev.catamaran.tool.upgrade.hosts;
 
 import dev.catamaran.judgement.MemberVersion;
-import dev.catamaran.registry.settings.SavedText;
 import dev.catamaran.tool.companion.Plugins;
-import dev.catamaran.tool.explain.logs.TarReader;
 import dev.catamaran.tool.home.ServerJar;
 import dev.catamaran.tool.release.UpgradePolicy;
 import dev.catamaran.tool.schema.SchemaAddition;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.zip.GZIPInputStream;
 
 /** Checks the distribution to upgrade to, before it is copied anywhere. */
 final class Nacos2Archive {
@@ -30,73 +24,62 @@ final class Nacos2Archive {
      * @param staged whether it must be one that can follow a member
      */
     static Optional<String> release(Path archive, boolean staged, List<Finding> findings) {
-        String fault = "is not a file";
+        String fault;
         try {
-            if (Files.isRegularFile(archive)) {
-                Optional<MemberVersion> version = version(archive);
-                if (version.filter(one -> !staged || UpgradePolicy.canFollowMember(one))
-                        .isPresent()) {
-                    return version.map(MemberVersion::text);
-                }
-                fault =
-                        version.map(one -> "holds Nacos " + one)
-                                .orElse("has no Nacos server as FOLDER/" + ServerJar.PATH);
+            Optional<MemberVersion> version = version(open(archive));
+            if (version.filter(one -> !staged || UpgradePolicy.canFollowMember(one)).isPresent()) {
+                return version.map(MemberVersion::text);
             }
+            fault =
+                    version.map(one -> "holds Nacos " + one)
+                            .orElse("has no Nacos server as " + ServerJar.PATH);
+        } catch (SoftwareArchive.UnusableException e) {
+            fault = e.getMessage();
         } catch (IOException e) {
-            fault = "is not a complete .tar.gz file";
+            fault = "cannot be examined: " + e.getMessage();
         }
         String remedy =
-                staged
-                        ? "name nacos-server-VERSION.tar.gz of Nacos %s, as it was downloaded. Nacos 3.x can follow it with --then"
-                                .formatted(UpgradePolicy.STAGED_TARGETS)
-                        : "name nacos-server-VERSION.tar.gz, as it was downloaded";
+                "name nacos-server-VERSION.zip or .tar.gz as it was downloaded, or its unpacked"
+                        + " folder";
+        if (staged) {
+            remedy +=
+                    ". This cluster needs Nacos %s, and Nacos 3.x can follow that with --then"
+                            .formatted(UpgradePolicy.STAGED_TARGETS);
+        }
         findings.add(new Finding("", "nacos2-archive", archive + " " + fault, remedy));
         return Optional.empty();
     }
 
-    /** Reads to the end, where the checksum shows a download that was cut off. */
-    private static Optional<MemberVersion> version(Path archive) throws IOException {
-        Optional<MemberVersion> version = Optional.empty();
+    static SoftwareArchive open(Path archive) throws SoftwareArchive.UnusableException {
+        return SoftwareArchive.open(archive, ServerJar.PATH);
+    }
+
+    private static Optional<MemberVersion> version(SoftwareArchive archive) throws IOException {
         Path jar = Files.createTempFile("catamaran-nacos2", ".jar");
-        try (InputStream in = new GZIPInputStream(Files.newInputStream(archive), 1 << 16)) {
-            TarReader tar = new TarReader(in);
-            for (Optional<String> name = tar.next(); name.isPresent(); name = tar.next()) {
-                if (name.get().replaceFirst("^[^/]+/", "").equals(ServerJar.PATH)) {
-                    Files.copy(tar, jar, StandardCopyOption.REPLACE_EXISTING);
-                    version = ServerJar.read(jar).map(ServerJar::version);
-                }
-            }
-            in.transferTo(OutputStream.nullOutputStream());
+        try {
+            archive.read(
+                    ServerJar.PATH,
+                    (entry, content) ->
+                            Files.copy(content, jar, StandardCopyOption.REPLACE_EXISTING));
+            return ServerJar.read(jar).map(ServerJar::version);
         } finally {
             Files.deleteIfExists(jar);
         }
-        return version;
     }
 
     /** The text of its schema file; empty if it has none. */
     static String schema(Path archive, String database) throws IOException {
-        try (InputStream in = new GZIPInputStream(Files.newInputStream(archive), 1 << 16)) {
-            TarReader tar = new TarReader(in);
-            for (Optional<String> name = tar.next(); name.isPresent(); name = tar.next()) {
-                if (name.get().endsWith("/" + SchemaAddition.file(database))) {
-                    return SavedText.decode(tar.readNBytes(1 << 20));
-                }
+        SoftwareArchive opened = open(archive);
+        for (String name : opened.entries().keySet()) {
+            if (("/" + name).endsWith("/" + SchemaAddition.file(database))) {
+                return opened.text(name);
             }
-            return "";
         }
+        return "";
     }
 
     /** The jars in its folder {@code plugins}. */
     static List<String> plugins(Path archive) throws IOException {
-        List<String> jars = new ArrayList<>();
-        try (InputStream in = new GZIPInputStream(Files.newInputStream(archive), 1 << 16)) {
-            TarReader tar = new TarReader(in);
-            for (Optional<String> name = tar.next(); name.isPresent(); name = tar.next()) {
-                name.map(path -> path.replaceFirst("^[^/]+/", ""))
-                        .filter(Plugins::isLoaded)
-                        .ifPresent(jars::add);
-            }
-        }
-        return jars;
+        return open(archive).entries().keySet().stream().filter(Plugins::isLoaded).toList();
     }
 }

@@ -37,7 +37,7 @@ final class PortsCheck {
                 HostAction call = node.call(action(node, nodes.keySet()));
                 Process process = node.programs().open(call.command());
                 running.put(node, process);
-                process.getOutputStream().write(call.script());
+                call.script().writeTo(process.getOutputStream());
                 process.getOutputStream().flush();
             }
             for (Map.Entry<RemoteHost, Process> started : running.entrySet()) {

@@ -5,6 +5,7 @@ import dev.catamaran.tool.upgrade.file.Hosts;
 import dev.catamaran.tool.upgrade.file.Hosts.Host;
 import dev.catamaran.tool.upgrade.file.Node;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
+import dev.catamaran.tool.upgrade.plan.Finding;
 import dev.catamaran.tool.upgrade.platform.PluginJars;
 import dev.catamaran.tool.upgrade.process.CommandProcess.Input;
 import dev.catamaran.tool.upgrade.process.CommandProcess.Output;
@@ -12,8 +13,6 @@ import dev.catamaran.tool.upgrade.process.ProgramRunner;
 import dev.catamaran.tool.upgrade.process.Ssh;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -21,8 +20,14 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** One node of an upgrade file, as ssh reaches it. */
+/** One node of an upgrade file, as the driver reaches it. */
 record RemoteHost(ProgramRunner programs, Ssh ssh, UpgradeFile file, Host host) {
+
+    /** A unit needs root, and a bare start script only the server's user. */
+    static void requireRights(Ssh ssh, String destination, String user, String unit)
+            throws IOException, InterruptedException {
+        ssh.requireRights(destination, unit.equals(Hosts.NONE) ? user : "root", "false");
+    }
 
     HostAction call(List<String> action) {
         Hosts hosts = file.hosts().orElseThrow();
@@ -92,23 +97,49 @@ record RemoteHost(ProgramRunner programs, Ssh ssh, UpgradeFile file, Host host) 
         return companion().isPresent();
     }
 
-    /** Copies what the node lacks, and leaves alone what a server there uses. */
-    void install(Facts facts, Path nacos2Archive, PluginJars plugins, Consumer<String> log)
+    /** Copies a Java to a node that needs one, and tells if it does not run there. */
+    Optional<Finding> installJava(Facts facts, List<JavaRuntime> available, Consumer<String> log)
             throws IOException, InterruptedException {
-        if (HostFindings.copiesJava(host) && facts.number("java") < HostFindings.LEAST_JAVA) {
-            Bundle java = Bundle.ofJava();
-            copy("java", java.stamp(), java::writeTar, log, host.java());
+        boolean works = facts.number("java") >= HostFindings.LEAST_JAVA;
+        boolean inUse =
+                facts.is("runs-catamaran")
+                        || facts.is("runs-catamaran-companion")
+                        || facts.is("java-in-use");
+        Optional<JavaRuntime> java = JavaRuntime.choose(available, facts);
+        boolean named = java.flatMap(JavaRuntime::archive).isPresent();
+        if (!HostFindings.copiesJava(host) || (works && (inUse || !named))) {
+            return Optional.empty();
         }
+        if (java.isEmpty()) {
+            return Optional.of(JavaRuntime.noneFits(host.address(), available, facts));
+        }
+        String stamp = java.get().stamp();
+        if (works && stamp.equals(facts.text("stamp-java"))) {
+            return Optional.empty();
+        }
+        Facts copied = Facts.parse(copy("java", stamp, java.get().tar(), log, host.java()));
+        String evidence =
+                "%s does not run on the host: %s"
+                        .formatted(
+                                java.get().name(),
+                                JavaRuntime.obstacle(copied).orElse("it prints no version"));
+        return new Finding(host.address(), "java", evidence, JavaRuntime.REMEDY)
+                .when(copied.number("java") < HostFindings.LEAST_JAVA);
+    }
+
+    /** Copies what the node lacks, and leaves alone what a server there uses. */
+    void install(Facts facts, SoftwareArchive nacos, PluginJars plugins, Consumer<String> log)
+            throws IOException, InterruptedException {
         boolean companionRuns = facts.is("runs-catamaran-companion");
         if (!facts.is("runs-catamaran") && !companionRuns) {
             installCatamaran(facts, log);
         }
-        String stamp = stamp(nacos2Archive);
+        String stamp = nacos.stamp();
         String withPlugins = stamp + plugins.stamp();
         if (!withPlugins.equals(facts.text("stamp-nacos2"))
                 && !facts.is("nacos2-data")
                 && !companionRuns) {
-            copy("nacos", stamp, out -> Files.copy(nacos2Archive, out), log, host.nacos2());
+            copy("nacos", stamp, nacos::writeTar, log, host.nacos2());
             if (!plugins.files().isEmpty()) {
                 copy("plugins", withPlugins, plugins::writeArchive, log, host.nacos2());
             }
@@ -125,24 +156,21 @@ record RemoteHost(ProgramRunner programs, Ssh ssh, UpgradeFile file, Host host) 
     }
 
     /** Copies a release that a roll passes, unless the node has it. */
-    void installHop(Facts facts, String release, Path archive, Consumer<String> log)
+    void installHop(Facts facts, String release, SoftwareArchive archive, Consumer<String> log)
             throws IOException, InterruptedException {
-        String stamp = stamp(archive);
+        String stamp = archive.stamp();
         if (!stamp.equals(facts.text("stamp-nacos-" + release))
                 && !facts.is("data-nacos-" + release)) {
             String folder = host.dir() + "/nacos-" + release;
-            copy("nacos", stamp, out -> Files.copy(archive, out), log, folder);
+            copy("nacos", stamp, archive::writeTar, log, folder);
         }
     }
 
-    private static String stamp(Path archive) throws IOException {
-        return new Bundle(new TreeMap<>(Map.of("", archive))).stamp();
-    }
-
-    private void copy(String what, String stamp, Input archive, Consumer<String> log, String folder)
+    private String copy(
+            String what, String stamp, Input archive, Consumer<String> log, String folder)
             throws IOException, InterruptedException {
-        log.accept("  copying %s to %s:%s".formatted(what, host.ssh(), folder));
-        ask(List.of("install-" + what, stamp, folder), archive)
+        log.accept("  copying %s to %s:%s".formatted(what, host.ip(), folder));
+        return ask(List.of("install-" + what, stamp, folder), archive)
                 .outOrFail(what + " cannot be installed there: ");
     }
 }

@@ -163,8 +163,9 @@ public record UpgradeJob(Observer observer, Path source, Path folders, String ve
         boolean upgraded = result.outcome() == Driver.Outcome.UPGRADED;
         List<String> left =
                 progress.restarts() ? List.of() : platform.inspector().leftBehind(upgraded);
+        List<String> javas = upgraded ? platform.inspector().javaNotes() : List.of();
         UpgradeReport report =
-                new UpgradeReport(id, observer.file().addresses(), result, events, left);
+                new UpgradeReport(id, observer.file().addresses(), result, events, left, javas);
         return new Ending(id, result, write(report, folder), report.harm(), report.summary());
     }
 

@@ -2,16 +2,14 @@ package dev.catamaran.tool.upgrade.platform;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.catamaran.tool.home.HomeCopy;
+import dev.catamaran.tool.home.Tar;
 import dev.catamaran.tool.upgrade.file.TargetPlugins;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -66,26 +64,12 @@ public record PluginJars(Path directory, TargetPlugins plugins) {
 
     /** Writes a .tar.gz with each jar at its path below a home, readable by every user. */
     public void writeArchive(OutputStream out) throws IOException {
-        Path root = Files.createTempDirectory("catamaran-plugins");
-        try {
-            Files.createDirectory(root.resolve("plugins"));
-            for (int i = 0; i < files().size(); i++) {
-                Path copy = Files.copy(files().get(i), root.resolve(plugins.paths().get(i)));
-                Files.setPosixFilePermissions(copy, PosixFilePermissions.fromString("rw-r--r--"));
-            }
-            ProcessBuilder command = new ProcessBuilder("tar", "-czf", "-", "-C", root.toString());
-            command.command().addAll(plugins.paths());
-            // keeps macOS from adding a file ._NAME.jar
-            command.environment().put("COPYFILE_DISABLE", "1");
-            Process tar = command.redirectError(ProcessBuilder.Redirect.INHERIT).start();
-            try (InputStream archive = tar.getInputStream()) {
-                archive.transferTo(out);
-            }
-            if (tar.onExit().join().exitValue() != 0) {
-                throw new IOException("tar cannot pack the plugins");
-            }
-        } finally {
-            HomeCopy.remove(root);
-        }
+        Tar.write(
+                out,
+                tar -> {
+                    for (int i = 0; i < files().size(); i++) {
+                        tar.add(plugins.paths().get(i), files().get(i), false);
+                    }
+                });
     }
 }

@@ -14,6 +14,9 @@ import java.util.Optional;
  */
 public interface ServerControl extends PlatformInspector {
 
+    /** Asks the operator for the passwords of a node's machine, before any other call. */
+    default void logIn(String address) throws IOException, InterruptedException {}
+
     /** The release in the file's target archive or image. */
     String target() throws IOException, InterruptedException;
 

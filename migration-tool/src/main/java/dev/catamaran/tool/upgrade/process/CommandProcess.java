@@ -149,7 +149,7 @@ public record CommandProcess(Path directory, Path folder, Duration limit) implem
                 if (!process.waitFor(limit.toSeconds(), TimeUnit.SECONDS)) {
                     throw new IOException(
                             "%s did not end within %d s"
-                                    .formatted(builder.command().get(0), limit.toSeconds()));
+                                    .formatted(program(builder.command()), limit.toSeconds()));
                 }
             } finally {
                 process.descendants().forEach(ProcessHandle::destroyForcibly);
@@ -185,12 +185,20 @@ public record CommandProcess(Path directory, Path folder, Duration limit) implem
             if (!inTime.join()) {
                 throw new IOException(
                         "%s did not end within %d s (timeouts.command). See whether its engine or host still answers"
-                                .formatted(command.get(0), limit.toSeconds()));
+                                .formatted(program(command), limit.toSeconds()));
             }
             return new Output(process.exitValue(), "", SavedText.decode(Files.readAllBytes(err)));
         } finally {
             Files.delete(err);
         }
+    }
+
+    /** The program of a command, for messages, without what only sets its environment. */
+    private static String program(List<String> command) {
+        return command.stream()
+                .filter(word -> !word.matches("(?s)env|-i|setsid|\\w+=.*"))
+                .findFirst()
+                .orElse(command.get(0));
     }
 
     /** Starts a process, and feeds it from another thread so that a hung one can be timed out. */
@@ -243,7 +251,7 @@ public record CommandProcess(Path directory, Path folder, Duration limit) implem
         }
         Files.delete(pidFile);
         if (!failure.isEmpty()) {
-            String program = builder.command().get(0);
+            String program = program(builder.command());
             throw new StepFailedException.CommandFailed(
                     "%s (%s) %s. Its output, all in %s:\n%s"
                             .formatted(what, program, failure, log, tail(log, offset)),

@@ -48,7 +48,7 @@ public record ProcessRunner(UpgradeFile file, Path directory, Path folder)
         return missing;
     }
 
-    private static boolean exists(String program, Path directory) {
+    static boolean exists(String program, Path directory) {
         File named =
                 program.startsWith("/") ? new File(program) : new File(directory.toFile(), program);
         Stream<String> path = Stream.of(System.getenv().getOrDefault("PATH", "").split(":", -1));

@@ -1,26 +1,85 @@
 package dev.catamaran.tool.upgrade.process;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.Ticker;
+import dev.catamaran.tool.upgrade.process.CommandProcess.Input;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Builds the commands that reach a host, and repeats those whose connection has failed.
+ * Builds the commands that reach a host, and repeats those whose connection has failed. An empty
+ * destination is the driver's own machine, which needs no ssh.
  *
  * @param config a file for {@code ssh -F}
  */
-public record Ssh(Optional<Path> config) {
+public record Ssh(Optional<Path> config, Logins logins) {
 
     /** The exit code of ssh itself. */
     public static final int NOT_CONNECTED = 255;
 
     /** Their pauses add up to half a minute. */
     private static final int ATTEMPTS = 8;
+
+    /**
+     * Runs $2 as the user $1, with the sudo password from the first line of the input. Sudo calls
+     * its askpass program with the prompt, so cat reads the password from this shell's pipe, and it
+     * is in no argument, variable or file. One sudo for a whole command means one authentication.
+     */
+    private static final String WITH_SUDO =
+            "IFS= read -r p; exec 7< <(printf \"%s\\n"
+                + "\" \"$p\"); cd /; LC_ALL=C SUDO_ASKPASS=$(type -P cat) sudo -A -k -H -p"
+                + " /proc/$$/fd/7 -u \"$1\" env SSH_CONNECTION=\"$SSH_CONNECTION\" sh -c \"$2\";"
+                + " exit $?";
+
+    /** All that a local command inherits, since it may start a server. */
+    private static final List<String> LOGIN_VARIABLES =
+            List.of("PATH", "HOME", "USER", "LOGNAME", "JAVA_HOME");
+
+    /** The user as whom all commands run, and the password with which sudo allows that. */
+    record Sudo(String user, String password) {
+        @Override
+        public String toString() {
+            return user;
+        }
+    }
+
+    /**
+     * How a host is reached.
+     *
+     * @param launch the words before {@code ssh}, which send its prompts to the driver
+     * @param shared whether the operator's configuration has an open connection to the host
+     */
+    record Login(List<String> launch, boolean shared, Optional<Sudo> sudo) {
+        static final Login NONE = new Login(List.of(), false, Optional.empty());
+
+        Login with(Sudo rights) {
+            return new Login(launch, shared, Optional.of(rights));
+        }
+
+        byte[] firstLine() {
+            return sudo.map(one -> one.password() + "\n").orElse("").getBytes(ISO_8859_1);
+        }
+
+        Input input(Input rest) {
+            return out -> {
+                out.write(firstLine());
+                rest.writeTo(out);
+            };
+        }
+    }
+
+    public Ssh(Optional<Path> config) {
+        this(config, Logins.OF_PROCESS);
+    }
 
     public interface Action {
         void run() throws StepFailedException, InterruptedException;
@@ -45,16 +104,94 @@ public record Ssh(Optional<Path> config) {
         }
     }
 
-    /** The command that has the login shell of a host run this line. */
+    /**
+     * Asks the operator for whatever ssh needs to reach a host, once. A host that cannot be reached
+     * is no error here.
+     *
+     * @throws LoginException if a password is missing or wrong
+     */
+    public void connect(String destination) throws IOException, InterruptedException {
+        logins.connect(this, destination);
+    }
+
+    /**
+     * Connects, and asks for the sudo password if acting as this user needs one.
+     *
+     * @param unless a shell command that succeeds if the login's own rights are enough
+     * @throws LoginException if a password is missing or wrong
+     */
+    public void requireRights(String destination, String user, String unless)
+            throws IOException, InterruptedException {
+        logins.requireRights(this, destination, user, unless);
+    }
+
+    /**
+     * The command that has a host's shell run this line. Its input must come from {@link #input}.
+     */
     public List<String> command(String destination, String remote) {
-        List<String> command = new ArrayList<>(List.of("ssh", "-T"));
-        config.ifPresent(file -> command.addAll(List.of("-F", file.toString())));
-        for (String option :
-                List.of("BatchMode=yes", "ConnectTimeout=10", "ServerAliveInterval=10")) {
-            command.addAll(List.of("-o", option));
+        return command(logins.of(this, destination), destination, remote);
+    }
+
+    /** The input of a command for a host, after any sudo password. */
+    public Input input(String destination, Input input) {
+        return logins.of(this, destination).input(input);
+    }
+
+    List<String> command(Login login, String destination, String remote) {
+        String line =
+                login.sudo()
+                        .map(
+                                sudo ->
+                                        Stream.of(
+                                                "bash",
+                                                "-c",
+                                                WITH_SUDO,
+                                                "sudo",
+                                                sudo.user(),
+                                                remote))
+                        .map(words -> words.map(Ssh::quoted).collect(Collectors.joining(" ")))
+                        .orElse(remote);
+        if (destination.isEmpty()) {
+            List<String> command = new ArrayList<>(List.of("env", "-i"));
+            LOGIN_VARIABLES.stream()
+                    .filter(System.getenv()::containsKey)
+                    .forEach(name -> command.add(name + "=" + System.getenv(name)));
+            // in a session of its own, so that Ctrl-C does not cut an action off
+            command.addAll(List.of("setsid", "sh", "-c", line));
+            return command;
         }
-        command.addAll(SshMultiplexing.options(config + " " + destination));
-        command.addAll(List.of("--", destination, remote));
+        List<String> sharing =
+                login.shared()
+                        ? List.of("-o", "ControlMaster=no")
+                        : SshMultiplexing.options(config + " " + destination);
+        return ssh(login, sharing, destination, line);
+    }
+
+    /** Logs in, and uses no open connection. */
+    List<String> newConnection(Login login, String destination) {
+        return ssh(login, List.of("-o", "ControlPath=none"), destination, "true");
+    }
+
+    /** Asks whether the operator's configuration has an open connection, and opens none. */
+    List<String> checkShared(String destination) {
+        return ssh(Login.NONE, List.of("-O", "check"), destination, "true");
+    }
+
+    private List<String> ssh(Login login, List<String> options, String destination, String line) {
+        List<String> command = new ArrayList<>(login.launch());
+        command.addAll(List.of("ssh", "-T", "-x"));
+        config.ifPresent(file -> command.addAll(List.of("-F", file.toString())));
+        if (login.launch().isEmpty()) {
+            command.addAll(List.of("-o", "BatchMode=yes"));
+        }
+        command.addAll(List.of("-o", "ConnectTimeout=10", "-o", "ServerAliveInterval=10"));
+        command.addAll(options);
+        command.addAll(List.of("--", destination, line));
         return command;
+    }
+
+    /** This text as one word of a shell script. */
+    public static String quoted(String text) {
+        return "'" + text.replace("'", "'\\''") + "'";
     }
 }

@@ -21,13 +21,18 @@ final class SshMultiplexing {
         return OPTIONS.computeIfAbsent(destination, key -> newSocket());
     }
 
+    /** A path for a socket, in a temporary folder that only its owner can enter. */
+    static Path privateSocket() throws IOException {
+        Path folder = Files.createTempDirectory("catamaran-ssh");
+        Path socket = folder.resolve("s");
+        folder.toFile().deleteOnExit();
+        socket.toFile().deleteOnExit();
+        return socket;
+    }
+
     private static List<String> newSocket() {
         try {
-            // only its owner can enter a temporary folder
-            Path folder = Files.createTempDirectory("catamaran-ssh");
-            Path socket = folder.resolve("s");
-            folder.toFile().deleteOnExit();
-            socket.toFile().deleteOnExit();
+            Path socket = privateSocket();
             String path = "ControlPath=" + socket;
             // a socket's path is limited to about 100 bytes, and ssh appends 17
             return socket.toString().matches("[\\w/.-]{1,80}")

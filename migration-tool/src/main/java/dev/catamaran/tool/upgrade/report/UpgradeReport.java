@@ -22,13 +22,15 @@ import java.util.stream.Stream;
  * A job as one HTML page that needs nothing from elsewhere.
  *
  * @param leftBehind what the platform has put on the nodes
+ * @param javaNotes which servers run on a Java that the driver has copied
  */
 public record UpgradeReport(
         String job,
         List<String> nodes,
         Driver.Result result,
         List<Event> events,
-        List<String> leftBehind) {
+        List<String> leftBehind,
+        List<String> javaNotes) {
 
     private static final String STYLE =
             """
@@ -112,7 +114,7 @@ public record UpgradeReport(
     }
 
     public List<String> summary() {
-        return RunSummary.lines(result, events);
+        return RunSummary.lines(result, events, javaNotes);
     }
 
     public List<String> harm() {

@@ -3,11 +3,14 @@ package dev.catamaran.tool.upgrade.traffic;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.catamaran.tool.upgrade.platform.Resources;
+import dev.catamaran.tool.upgrade.process.CommandProcess.Input;
 import dev.catamaran.tool.upgrade.process.ProgramRunner;
+import dev.catamaran.tool.upgrade.process.Ssh;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** Runs scripts somewhere. They travel on standard input, because they may hold a token. */
@@ -19,9 +22,17 @@ public interface Bash {
 
     /** The shell behind a command that ends in {@code bash -s}. */
     static Bash of(ProgramRunner programs, List<String> command) {
+        return of(programs, command, UnaryOperator.identity());
+    }
+
+    /** The same for a command that needs more input than the script, such as {@link Ssh#input}. */
+    static Bash of(ProgramRunner programs, List<String> command, UnaryOperator<Input> input) {
         Duration limit = Duration.ofSeconds(15);
         return script ->
-                programs.askWithin(command, out -> out.write(script.getBytes(UTF_8)), limit)
+                programs.askWithin(
+                                command,
+                                input.apply(out -> out.write(script.getBytes(UTF_8))),
+                                limit)
                         .outOrFail("");
     }
 
@@ -37,7 +48,7 @@ public interface Bash {
 
     /** This text as one word of a shell script. */
     static String quoted(String text) {
-        return "'" + text.replace("'", "'\\''") + "'";
+        return Ssh.quoted(text);
     }
 
     /** These words as one command. */

@@ -107,6 +107,37 @@ starters() {
         grep -vF "/${unit%.service}.service" || true
 }
 
+# The host's processor and C library, and what the Java of the upgrade file needs if it does not run.
+java_facts() {
+    local major
+    major=$(java_major "$java")
+    echo "java=$major"
+    echo "processor=$(uname -m)"
+    echo "glibc=$({ getconf GNU_LIBC_VERSION || ldd --version; } 2>/dev/null | awk 'NR == 1 { print $NF }')"
+    echo "stamp-java=$(as_user cat "$java/.catamaran-stamp" 2>/dev/null)"
+    [ -z "$(java_pids "$java/bin/java")" ] || echo java-in-use=1
+    if [ -n "$major" ] || ! as_user test -e "$java/bin/java"; then return; fi
+    echo "java-processor=$(java_release "$java" OS_ARCH)"
+    echo "java-glibc=$(as_user grep -ahoE 'GLIBC_2\.[0-9]+' "$java"/{bin/java,lib/{libjli,libjava,server/libjvm}.so} 2>/dev/null |
+        cut -d_ -f2 | sort -V | tail -n 1)"
+    echo "java-error=$(as_user "$java/bin/java" -version 2>&1 | tail -n 2 | paste -sd' ')"
+}
+
+# java_release FOLDER KEY
+java_release() { as_user sed -n "s/^$2=\"\(.*\)\"/\1/p" "$1/release" 2>/dev/null; }
+
+# Prints the folder and version of the running server's Java, if the driver has copied it.
+copied_java() {
+    local pid program
+    for pid in $(pids_of nacos1; pids_of nacos2); do
+        IFS= read -rd '' program <"/proc/$pid/cmdline"
+        program=${program%/bin/java}
+        as_user test -e "$program/.catamaran-stamp" || continue
+        echo "copied-java=$program"
+        echo "copied-version=$(java_release "$program" JAVA_VERSION)"
+    done
+}
+
 # facts SERVER...: the names of the later servers
 facts() {
     local pid name refusal relations=(-p BoundBy)
@@ -160,7 +191,7 @@ facts() {
     echo "free-mb=$(disk_of "$dir" | awk '{ print $4 }')"
     echo "memory-mb=$(awk '/^MemAvailable:/ { print int($2 / 1024) }' /proc/meminfo)"
     echo "connections=$(sockets 01 | wc -l)"
-    echo "java=$(java_major "$java")"
+    java_facts
     catamaran_stamp
     echo "stamp-nacos2=$(as_user cat "$nacos2/.catamaran-stamp" 2>/dev/null)"
     echo "dir-files=$(as_user ls -A "$dir" 2>/dev/null | wc -l)"

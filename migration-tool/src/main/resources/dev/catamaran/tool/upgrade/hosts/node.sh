@@ -74,7 +74,7 @@ catamaran_stamp() {
 # The driver calls this after the last script, so that a text that is cut off does nothing.
 main() {
     case $1 in
-    discover | facts | ports | log-if-ended | boot | leftovers | way-back | saved-release | secret-file) ;;
+    discover | facts | ports | log-if-ended | boot | leftovers | way-back | saved-release | secret-file | copied-java) ;;
     *) await_earlier_action ;;
     esac
     (

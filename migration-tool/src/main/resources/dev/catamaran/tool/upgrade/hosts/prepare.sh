@@ -20,13 +20,13 @@ make_dir() {
     as_user chmod 700 "$dir"
 }
 
-# unpack FOLDER STAMP TAR-OPTION...: the stamp is written last, and marks a whole copy.
+# unpack FOLDER STAMP: the stamp is written last, and marks a whole copy.
 unpack() {
     make_dir
     make_folder "$1"
     as_user bash -euc 'cd "$0"; : >.catamaran-stamp.new
         find . -mindepth 1 -maxdepth 1 ! -name .catamaran-stamp.new -exec rm -rf {} +
-        tar -x --no-same-owner -f - "${@:2}"
+        tar -xz --no-same-owner -f -
         echo "$1" >.catamaran-stamp.new; mv .catamaran-stamp.new .catamaran-stamp' "$@"
 }
 
@@ -35,10 +35,10 @@ install_catamaran() { unpack "$2" "$1"; }
 
 install_java() {
     unpack "$2" "$1"
-    as_user "$java/bin/java" -version || fail "the driver's own Java does not run on this $(uname -m) host"
+    java_facts
 }
 
-install_nacos() { unpack "$2" "$1" -z --strip-components=1; }
+install_nacos() { unpack "$2" "$1"; }
 
 install_plugins() {
     as_user sh -ec 'cd "$1"; echo partial >.catamaran-stamp; tar -xz --no-same-owner -f -; echo "$0" >.catamaran-stamp' "$@"

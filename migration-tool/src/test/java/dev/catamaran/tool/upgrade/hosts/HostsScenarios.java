@@ -57,7 +57,8 @@ abstract class HostsScenarios extends ScenarioContract {
     protected boolean onlyReads(String call) {
         return call.startsWith("check")
                 || call.contains("log-if-ended")
-                || call.contains("secret-file");
+                || call.contains("secret-file")
+                || call.contains("copied-java");
     }
 
     /** A run starts thousands of processes and takes seconds, so the rows run side by side. */

@@ -68,7 +68,8 @@ class HostsTest {
                                                 "10.0.0." + i + ":8848",
                                                 "ops@10.0.0." + i,
                                                 Facts.parse(facts),
-                                                "2"))
+                                                "2",
+                                                Path.of("n.tar.gz")))
                         .collect(Collectors.joining());
         return "platform: hosts\nnacos2: n.tar.gz\ncompanion: 10.0.0.1:8858\nnodes:\n" + nodes;
     }

@@ -48,7 +48,8 @@ class UpgradeReportTest {
                         List.of("a"),
                         new Result(outcome, "", progress),
                         events,
-                        List.of("A unit stays."))
+                        List.of("A unit stays."),
+                        List.of())
                 .html("catamaran 1", Instant.EPOCH);
     }
 
