@@ -15,6 +15,8 @@
 #       aged=no|yes             yes truncates and reopens the raft logs of a 2.x cluster with a unit
 #       hardened=no|yes         yes: Java 8 only, umask 077, a banner, /tmp as noexec, data on a mount,
 #                               linked logs, and a unit that requires Nacos's or else a cron watchdog
+#       access=keys|passwords|local  passwords: ssh only through a jump host at 10.42.0.14, and sudo with
+#                               a password. local: no sshd and no Java 17, and DIR/../driver is at /driver
 #       bash=DIR                DIR/bin/bash, such as conda-forge's 4.4, becomes /bin/bash
 #       filter=both|iptables    iptables removes nft
 #       nginx=no|apart|host     this machine's nginx balances the ports 18848 and 19848, at 10.42.0.3 or on host 1
@@ -22,6 +24,8 @@
 #       setting=KEY=VALUE       a further line of application.properties; repeatable
 #       java17=DIR              by default the Java on the PATH
 #   hosts.sh run DIR COMMAND...     run in the operator's namespace
+#   hosts.sh type DIR COMMAND...    the same, with a terminal at which each password is typed once
+#   hosts.sh local DIR COMMAND...   run as "nacos" in /driver of host 1
 #   hosts.sh app DIR COMMAND...     run in the applications' namespace
 #   hosts.sh on DIR N COMMAND...    run as root on host N (1 to 3)
 #   hosts.sh net DIR N COMMAND...   run a program of this machine, such as nft, in host N's network
@@ -39,6 +43,7 @@ PACKAGES=systemd,systemd-sysv,dbus,openssh-server,sudo,procps,iproute2,curl,nfta
 ROOTFS=${CATAMARAN_HOSTS_CACHE:-/var/cache/catamaran-hosts}/rootfs-$(echo $PACKAGES | sha256sum | cut -c1-8)
 NET=10.42.0
 HOSTS="1 2 3"
+JUMP=4
 JAVA8=/usr/lib/jvm/java-8-openjdk-amd64
 JAVA17=/usr/lib/jvm/java-17-openjdk-amd64
 PASSWORD_HASH='$2a$04$abcdefghijklmnopqrstuuobFaEJANklW4I6zZpcLRbXjrME4Qa2m'
@@ -179,6 +184,42 @@ Host $NET.*
     UserKnownHostsFile "$dir/known_hosts"
     BatchMode yes
 CONFIG
+    [ "$access" = passwords ] || return 0
+    sed -i '/Identit\|BatchMode/d' "$dir/ssh_config"
+    printf '%s\n' "Host $NET.* !$NET.1$JUMP" "    ProxyJump $NET.1$JUMP" >>"$dir/ssh_config"
+    for n in jump host; do (umask 077 && echo "$n $(tr -d - </proc/sys/kernel/random/uuid) \$'\\%" >"$dir/$n-password"); done
+}
+
+# restrict_access N
+restrict_access() {
+    local root=$dir/host$1/root password=$dir/host-password
+    case $access in
+    local) rm "$root/usr/sbin/sshd" "$root"/etc/systemd/system/*.wants/ssh.service ;;
+    passwords)
+        rm "$root/home/operator/.ssh/authorized_keys"
+        sed -i 's/NOPASSWD: //; $a Defaults timestamp_timeout=0' "$root/etc/sudoers.d/operator"
+        if [ "$1" = $JUMP ]; then
+            password=$dir/jump-password
+            printf '%s\n' 'PasswordAuthentication no' 'KbdInteractiveAuthentication yes' >"$root/etc/ssh/sshd_config.d/test.conf"
+        else
+            echo "AllowUsers operator@$NET.1$JUMP" >"$root/etc/ssh/sshd_config.d/test.conf"
+        fi
+        echo "operator:$(<"$password")" | chroot "$root" chpasswd
+        ;;
+    esac
+}
+
+# The passwords of the jump host and of host 1, and Enter for the five others. A further prompt gets
+# the end of the input.
+type_passwords() {
+    { cat "$dir"/{jump,host}-password; printf '\n\n\n\n\n'; } |
+        SHELL=/bin/bash run script -qe -E never -c "exec $(printf '%q ' "$@") </dev/null >&3 2>&4 3>&- 4>&-" /dev/null \
+            3>&1 4>&2 >>"$dir/logs/terminal.log"
+}
+
+run_on_server() {
+    exec nsenter --target "$(init_pid 1)" --all --wdns=/driver setpriv --reuid nacos --regid nacos --init-groups \
+        env PATH=/usr/bin HOME=/opt/nacos USER=nacos JAVA_HOME=$JAVA8 XDG_DATA_HOME=/driver "$@"
 }
 
 install_system() {
@@ -301,9 +342,10 @@ remove_cgroups() {
 
 boot() {
     local n=$1 binds=(--bind-ro="$java8:$JAVA8")
+    [ "$access" != local ] || binds+=(--bind="${dir%/*}/driver:/driver")
     if [ "$hardened" = yes ]; then
         binds+=(--bind="$dir/host$n/disk:/opt/nacos/data" --tmpfs=/tmp:mode=1777,noexec)
-    else
+    elif [ "$access" != local ]; then
         binds+=(--bind-ro="$java17:$JAVA17")
         # Debian's JDK links to its configuration in /etc.
         for etc in /etc/java-*-openjdk; do
@@ -329,9 +371,12 @@ set_java_options() {
     [ -z "$2" ] || on "$1" systemctl set-environment "JAVA_TOOL_OPTIONS=$2"
 }
 
+shell_on() { on "$1" sh -c "${*:2}" </dev/null; }
+
 start_nacos() {
     local ssh=(run ssh -n -F "$dir/ssh_config" "$NET.1$1")
-    wait_for 120 "sshd of host $1" "${ssh[@]}" true
+    [ "$access" = keys ] || ssh=(shell_on "$1")
+    wait_for 120 "host $1" "${ssh[@]}" test -S /run/dbus/system_bus_socket
     set_java_options "$1" "${CATAMARAN_IT_JAVA_OPTIONS:-}"
     # these processes only age the logs, and end before the test begins
     [ "$aged" = no ] || set_java_options "$1" '-XX:TieredStopAtLevel=1 -Xverify:none'
@@ -474,7 +519,7 @@ knows_peers() {
 
 up() {
     nacos='' java8='' java17='' mysql='' logins=off start=unit timezone=UTC java_opt='' settings=() plugins=()
-    mode=cluster storage=mysql earlier='' aged=no hardened=no bash='' filter=both nginx=no
+    mode=cluster storage=mysql earlier='' aged=no hardened=no bash='' filter=both nginx=no access=keys
     for option in "$@"; do
         case $option in
         nacos=* | earlier=* | java8=* | java17=* | mysql=* | bash=*)
@@ -487,6 +532,7 @@ up() {
             ;;
         storage=postgresql) storage=postgresql ;;
         plugin=?*) plugins+=("${option#*=}") ;;
+        access=keys | access=passwords | access=local) access=${option#*=} ;;
         filter=both | filter=iptables) filter=${option#*=} ;;
         nginx=no | nginx=apart | nginx=host) nginx=${option#*=} ;;
         setting=?*=*) settings+=("${option#*=}") ;;
@@ -521,9 +567,17 @@ up() {
         install_system "$n"
         install_nacos "$n" "${earlier:-$nacos}"
         [ "$hardened" = no ] || harden "$n"
+        restrict_access "$n"
         boot "$n"
     done
-    declare -p java8 java17 hardened HOSTS >"$dir/boot-options"
+    [ "$access" != local ] || chown --reference="$dir/host1/root/opt/nacos" "${dir%/*}/driver"
+    if [ "$access" = passwords ]; then
+        add_namespace $JUMP $NET.1$JUMP
+        install_system $JUMP
+        restrict_access $JUMP
+        hardened=no boot $JUMP
+    fi
+    declare -p java8 java17 access hardened HOSTS >"$dir/boot-options"
     [ "$mode/$storage" = standalone/derby ] || "start_${storage/derby/mysql}"
     [ "$nginx" = no ] || start_nginx
     start_servers "${earlier:-$nacos}"
@@ -537,6 +591,7 @@ up() {
 
 down() {
     local pid
+    HOSTS+=" $JUMP"
     for n in $HOSTS; do
         if pid=$(init_pid "$n"); then
             on "$n" journalctl --no-pager -o short-iso-precise >"$dir/logs/host$n-journal.log" || true
@@ -574,6 +629,8 @@ shift 2
 case $verb in
 up) up "$@" ;;
 run) exec nsenter --net="/run/netns/$name" "$@" ;;
+type) type_passwords "$@" ;;
+local) run_on_server "$@" ;;
 app) exec nsenter --net="/run/netns/$name-app" "$@" ;;
 on) on "$@" ;;
 net) exec nsenter --net="/run/netns/$name-$1" "${@:2}" ;;

@@ -117,6 +117,17 @@ abstract class ClusterRun {
     /** A command that runs where the driver does. */
     abstract ProcessBuilder asOperator(List<String> command);
 
+    /** Runs Catamaran from the release that is unpacked in a folder. */
+    ProcessBuilder asDriver(Path release, List<String> arguments) {
+        return asOperator(
+                Stream.concat(Stream.of(release + "/bin/catamaran"), arguments.stream()).toList());
+    }
+
+    /** The archive of this build from which the driver runs. */
+    Path release() throws IOException {
+        return Supplies.release();
+    }
+
     /** A command that runs where the applications do. */
     abstract ProcessBuilder asApplication(List<String> command);
 
@@ -174,7 +185,7 @@ abstract class ClusterRun {
         try (background) {
             attempt(
                     () -> {
-                        driver.use(Supplies.release());
+                        driver.use(release());
                         note("starting " + row.line() + " in " + folder);
                         start();
                         arguments = new ProcessArguments(secrets());

@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -112,13 +111,11 @@ final class DriverCli {
     /** Runs a command to its end, with further variables. */
     Tool run(Map<String, String> variables, Watcher watcher, String... arguments)
             throws IOException {
-        List<String> command = new ArrayList<>(List.of(release + "/bin/catamaran"));
-        command.addAll(List.of(arguments));
         String name = "%02d-%s".formatted(++commands, arguments[0]);
         Path out = folder.resolve(name + ".out");
         Path err = folder.resolve(name + ".err");
         ProcessBuilder builder =
-                run.asOperator(command)
+                run.asDriver(release, List.of(arguments))
                         .directory(folder.toFile())
                         .redirectOutput(out.toFile())
                         .redirectError(err.toFile());

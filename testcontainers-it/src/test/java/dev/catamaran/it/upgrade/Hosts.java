@@ -68,6 +68,21 @@ final class Hosts implements AutoCloseable {
         return new ProcessBuilder(script("run", command));
     }
 
+    /** The same with a terminal, at which the passwords of ssh and sudo are typed. */
+    ProcessBuilder withPasswords(List<String> command) {
+        return new ProcessBuilder(script("type", command));
+    }
+
+    /** A command that runs on the first host, as Nacos's user. */
+    ProcessBuilder onServer(List<String> command) {
+        return new ProcessBuilder(script("local", command));
+    }
+
+    /** The password of the {@code jump} host, or that of every other {@code host}. */
+    String loginPassword(String kind) throws IOException {
+        return Files.readString(folder.resolve(kind + "-password")).strip();
+    }
+
     /** A command that runs in the applications' network namespace. */
     ProcessBuilder asApplication(List<String> command) {
         return new ProcessBuilder(script("app", command));

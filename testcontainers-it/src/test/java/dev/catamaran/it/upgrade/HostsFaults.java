@@ -110,8 +110,8 @@ final class HostsFaults {
         run.hosts.sql(rows);
     }
 
-    /** The member's unit ends the operator's ssh sessions while the driver stops it. */
-    private static String finishDespiteADroppedConnection(HostsSetup run) throws IOException {
+    /** From now on, the unit of host 2 ends the operator's ssh sessions whenever it is stopped. */
+    static void dropConnectionAtEachStop(HostsSetup run) throws IOException {
         run.hosts.on(
                 2,
                 """
@@ -119,6 +119,10 @@ final class HostsFaults {
                 printf '[Service]\\nExecStopPost=-+pkill -KILL -u operator sshd\\n' >/run/systemd/system/nacos.service.d/drop.conf
                 systemctl daemon-reload
                 """);
+    }
+
+    private static String finishDespiteADroppedConnection(HostsSetup run) throws IOException {
+        dropConnectionAtEachStop(run);
         String output = run.driver.expect(0, "upgrade", FILE, "--yes", "--json").text();
         run.softly
                 .assertThat(output)

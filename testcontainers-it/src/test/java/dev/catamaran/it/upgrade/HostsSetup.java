@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -24,6 +25,7 @@ final class HostsSetup extends ClusterRun {
     private final HostsProcesses oldServers;
     private final List<Integer> numbers;
     private final boolean inPlace;
+    private final HostsAccess access;
     private final List<String> options = new ArrayList<>();
     private String home = "nacos";
     private SameInstallation installation;
@@ -39,6 +41,7 @@ final class HostsSetup extends ClusterRun {
             Supplies.requireRootAnd("nginx");
         }
         hosts = new Hosts(folder.resolve("hosts"));
+        access = new HostsAccess(this);
         oldServers = new HostsProcesses(hosts);
         numbers = row.isSingle() ? List.of(1) : Hosts.NUMBERS;
         inPlace = row.setup().equals("hosts-in-place");
@@ -57,7 +60,7 @@ final class HostsSetup extends ClusterRun {
         for (String option : row.options()) {
             switch (option.split("=", -1)[0]) {
                 case "aged", "hardened" -> options.add(option + "=yes");
-                case "logins", "start", "storage", "timezone", "filter", "nginx" ->
+                case "logins", "start", "storage", "timezone", "filter", "nginx", "access" ->
                         options.add(option);
                 case "earlier" ->
                         options.add(
@@ -71,6 +74,7 @@ final class HostsSetup extends ClusterRun {
     @Override
     void start() throws IOException {
         hosts.up(options);
+        access.prepare();
         note(
                 "the hosts have "
                         + hosts.on(
@@ -124,13 +128,7 @@ final class HostsSetup extends ClusterRun {
 
     @Override
     void init(String target) throws IOException {
-        // released drivers know --to only by this name
-        initWith(
-                List.of(
-                        "--member=" + servers().get(0),
-                        "--ssh=operator",
-                        "--ssh-config=" + hosts.sshConfig(),
-                        "--nacos2=" + artifact(target)));
+        initWith(access.initOptions(target));
         if (inPlace) {
             assertThat(driver.folder().resolve(FILE)).content().contains("\nlayout: in-place");
         } else {
@@ -197,6 +195,7 @@ final class HostsSetup extends ClusterRun {
         boolean keepsOldHome = !inPlace && row.isStaged() && row.direction().equals("forward");
         List<String> oldHomes = keepsOldHome ? checksums() : List.of();
         String output = super.upgrade(release);
+        access.judge(output);
         if (keepsOldHome) {
             softly.assertThat(nacos1Processes()).as("1.x processes, one per host").hasSize(3);
             softly.assertThat(checksums()).as("conf and bin of Nacos 1.x").isEqualTo(oldHomes);
@@ -341,6 +340,16 @@ final class HostsSetup extends ClusterRun {
     }
 
     @Override
+    ProcessBuilder asDriver(Path release, List<String> arguments) {
+        return access.driver(release, arguments);
+    }
+
+    @Override
+    Path release() throws IOException {
+        return access.release();
+    }
+
+    @Override
     ProcessBuilder asApplication(List<String> command) {
         return hosts.asApplication(command);
     }
@@ -365,12 +374,9 @@ final class HostsSetup extends ClusterRun {
 
     @Override
     Map<String, String> secrets() throws IOException {
-        return Map.of(
-                "the database password",
-                hosts.databasePassword(),
-                "the token secret",
-                TOKEN_SECRET,
-                "the admin's password",
-                Logins.PASSWORD);
+        Map<String, String> secrets = new HashMap<>(super.secrets());
+        secrets.put("the database password", hosts.databasePassword());
+        secrets.putAll(access.passwords());
+        return secrets;
     }
 }

@@ -31,7 +31,7 @@ public record Scenario(
     private static final String COMMON_OPTIONS =
             "stock|heavy|http-only|no-miss|paused-job|paused-by-0.[34].0|killed-in-0.4.0|small|no-filter|default-settle|check|hooks|kill|via=.+";
     private static final String HOST_OPTIONS =
-            "aged|hardened|old-bash|old-file|faults|aftermath|same-database|new-secrets|interrupted|restart|(logins|start|storage|timezone|filter|earlier|nginx)=.+";
+            "aged|hardened|old-bash|old-file|faults|aftermath|same-database|new-secrets|interrupted|restart|(logins|start|storage|timezone|filter|earlier|nginx|access)=.+";
 
     public Scenario {
         String platformOptions =

@@ -40,6 +40,17 @@ final class Supplies {
         return releaseIn(root());
     }
 
+    /** The archive with its own Java for this machine, which the build packs with -Djdks. */
+    static Path releaseWithJava() throws IOException {
+        String processor = System.getProperty("os.arch").replace("amd64", "x64");
+        String name = release().getFileName().toString();
+        Path archive =
+                root().resolve("target/with-java")
+                        .resolve(name.replace(".tar.gz", "-linux-" + processor + ".tar.gz"));
+        assume(Files.exists(archive), "-Djdks names no JDK for this machine");
+        return archive;
+    }
+
     static Path releaseIn(Path checkout) throws IOException {
         try (Stream<Path> files = Files.list(checkout.resolve("target"))) {
             return files.filter(file -> file.toString().matches(".*/catamaran-[^/]*\\.tar\\.gz"))

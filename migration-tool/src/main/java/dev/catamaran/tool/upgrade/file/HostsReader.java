@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Reads the keys of the platform {@code hosts}. Its values become parts of units and of Nacos's
@@ -26,10 +27,6 @@ final class HostsReader {
 
     static Hosts read(YamlValue root, Map<String, YamlValue> keys, YamlValue list, List<Node> nodes)
             throws InvalidFileException {
-        List<Host> hosts = new ArrayList<>();
-        for (YamlValue item : list.list("a list of servers")) {
-            hosts.add(host(item, nodes.get(hosts.size()).address()));
-        }
         YamlValue archive = keys.get("nacos2");
         if (archive == null || archive.text().isBlank()) {
             throw root.wrong("the key nacos2 is missing. Name the archive of Nacos 2.x.");
@@ -40,6 +37,11 @@ final class HostsReader {
             throw layout.wrong(
                     "'%s' is no layout. Write in-place or separate."
                             .formatted(SavedText.visible(layout.text())));
+        }
+        boolean inPlace = layout != null && layout.text().equals(Hosts.IN_PLACE);
+        List<Host> hosts = new ArrayList<>();
+        for (YamlValue item : list.list("a list of servers")) {
+            hosts.add(host(item, nodes.get(hosts.size()).address(), inPlace));
         }
         List<String> javas = new ArrayList<>();
         YamlValue named = keys.get("java-archives");
@@ -53,10 +55,11 @@ final class HostsReader {
                 config == null ? Optional.empty() : Optional.of(config.text()),
                 List.copyOf(javas),
                 List.copyOf(hosts),
-                layout != null && layout.text().equals(Hosts.IN_PLACE));
+                inPlace);
     }
 
-    private static Host host(YamlValue item, String address) throws InvalidFileException {
+    private static Host host(YamlValue item, String address, boolean inPlace)
+            throws InvalidFileException {
         boolean local = !item.map(KEYS).containsKey("ssh");
         String heap = value(item, "heap", "(?i)[1-9]\\d{0,5}[mg]", "a size such as 2g or 512m");
         int amount = Integer.parseInt(heap.substring(0, heap.length() - 1));
@@ -71,9 +74,18 @@ final class HostsReader {
                         value(item, "dir", PATH, PATH_HINT),
                         value(item, "nacos2", PATH, PATH_HINT),
                         heap.matches("(?i).*g") ? amount * 1024 : amount);
+        // A user may own nothing but the home, which an upgrade in place keeps. The hyphen sets
+        // such
+        // a folder apart from Nacos's own, such as data.
+        String inHome = Pattern.quote(host.home()) + "/[^/]*-[^/]*/";
         List<String> folders = List.of(host.home() + "/", host.dir() + "/", host.nacos2() + "/");
         for (String folder : folders) {
-            if (folders.stream().filter(other -> other.startsWith(folder)).count() > 1) {
+            boolean mayHold = inPlace && folder.equals(folders.get(0));
+            if (folders.stream()
+                            .filter(other -> other.startsWith(folder))
+                            .filter(other -> !(mayHold && other.matches(inHome)))
+                            .count()
+                    > 1) {
                 throw item.wrong("home, dir and nacos2 overlap. Name three separate folders.");
             }
         }

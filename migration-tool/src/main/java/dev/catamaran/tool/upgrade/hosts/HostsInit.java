@@ -179,11 +179,12 @@ public record HostsInit(
     static String node(
             String address, String destination, Facts facts, String release, Path source) {
         String home = facts.text("home");
+        String own = facts.text("user-home");
+        String parent = own.isEmpty() || own.startsWith(home + "/") ? home : own;
         String base =
                 facts.is("beside-home")
                         ? home
-                        : facts.text("user-home")
-                                + home.substring(Math.max(0, home.lastIndexOf('/')));
+                        : parent + home.substring(Math.max(0, home.lastIndexOf('/')));
         String java =
                 IntStream.rangeClosed(HostFindings.LEAST_JAVA, NEWEST_JAVA)
                         .mapToObj(major -> facts.text("java-" + major))

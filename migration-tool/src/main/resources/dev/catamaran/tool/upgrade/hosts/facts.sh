@@ -27,7 +27,8 @@ discover() {
         user=$(stat -c %U "/proc/$pid")
         if [ ${#candidates[@]} = 1 ] || as_user ls -l "/proc/$pid/fd" | grep -F "socket:[$inode]" >/dev/null; then
             describe_process "$pid"
-            echo "user-home=$(getent passwd "$user" | cut -d: -f6)"
+            folder=$(getent passwd "$user" | cut -d: -f6) || true
+            if as_user test -w "${folder:-/none}/"; then echo "user-home=$folder"; fi
             home=$(tr '\0' '\n' <"/proc/$pid/cmdline" | sed -n 's/^-Dnacos\.home=//p' | tail -n 1)
             if as_user test -w "${home%/*}/" || as_root true 2>/dev/null; then echo beside-home=1; fi
             echo "in-place-obstacle=$(in_place_obstacle "$pid")"

@@ -134,6 +134,30 @@ class HostsTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"/opt/nacos", "/opt/nacos/home", "''"})
+    void aUserWhoOwnsOnlyTheHomeGetsFoldersInsideIt(String userHome) throws Exception {
+        String text = text(HEALTHY + "beside-home=\nuser-home=" + userHome) + "layout: in-place";
+
+        assertThat(first(text).dir()).isEqualTo("/opt/nacos/nacos-upgrade");
+        assertThatThrownBy(() -> first(text.replace("nacos-upgrade", "data")))
+                .hasMessageContaining("overlap");
+    }
+
+    @Test
+    void aServerOnThisMachineHasNoSshAndKeepsItsUnpackedDownload() throws Exception {
+        String node =
+                HostsInit.node(
+                        "127.0.0.1:8848", "", Facts.parse(HEALTHY), "2.5.2", Path.of("/opt/nacos-2.5.2"));
+        UpgradeFile file =
+                UpgradeFileReader.parse("u", "platform: hosts\nway: single\nnacos2: n\nnodes:\n" + node);
+        Host host = file.hosts().orElseThrow().machines().get(0);
+
+        assertThat(host.ssh()).isEmpty();
+        assertThat(host.nacos2()).isEqualTo("/opt/nacos-2.5.2-new");
+        assertThat(file.hosts().orElseThrow().programs()).doesNotContain("ssh");
+    }
+
+    @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             textBlock =
@@ -142,6 +166,7 @@ class HostsTest {
                     /opt/nacos-upgrade | /opt/../etc | nodes.dir: '/opt/../etc' cannot be used
                     /opt/nacos-upgrade | / | nodes.dir: '/' cannot be used
                     /opt/nacos-upgrade | /opt | home, dir and nacos2 overlap
+                    /opt/nacos-upgrade | /opt/nacos/nacos-upgrade | home, dir and nacos2 overlap
                     /opt/nacos-2 | /opt/nacos/ | home, dir and nacos2 overlap
                     ops@10.0.0.1 | -oProxyCommand=x | nodes.ssh: '-oProxyCommand=x' cannot be used
                     heap: 2g | heap: 2 | nodes.heap: '2' cannot be used
@@ -325,7 +350,7 @@ script-refuses=1
     }
 
     @Test
-    void aMissingCutOffOrZippedArchiveIsAFinding(@TempDir Path folder) throws Exception {
+    void aMissingOrCutOffArchiveIsAFinding(@TempDir Path folder) throws Exception {
         Path zip = Files.writeString(folder.resolve("nacos.zip"), "PK\3\4");
         Path cutOff =
                 Files.write(
@@ -365,7 +390,6 @@ script-refuses=1
         assertThat(evidence).contains(fault).matches(text -> text.isEmpty() == fault.isEmpty());
     }
 
-    /** Runs what ssh would hand to the login shell, on this machine. */
     @Test
     void theScriptGetsTextAsTextAndLeavesTheInputToItsAction(@TempDir Path folder)
             throws Exception {
@@ -375,17 +399,13 @@ script-refuses=1
         HostAction call =
                 HostAction.of(
                         new Ssh(Optional.empty()),
-                        "nobody",
+                        "",
                         Map.of("dir", dir, "user", System.getProperty("user.name")),
                         List.of("install-catamaran", "a stamp", dir + "/catamaran"));
-        HostAction local =
-                new HostAction(
-                        List.of("sh", "-c", call.command().get(call.command().size() - 1)),
-                        call.script());
 
         for (int repeat = 0; repeat < 2; repeat++) {
             CommandProcess.Output output =
-                    local.run(
+                    call.run(
                             CommandProcess.WITHOUT_JOB,
                             new Bundle(new TreeMap<>(Map.of("bin/file", file)))::writeTar,
                             Duration.ofMinutes(1));
