@@ -41,7 +41,8 @@ class BundledJavaTest {
     private String pack(String options, String version, String processor)
             throws IOException, InterruptedException {
         ProcessBuilder bash =
-                new ProcessBuilder("bash", "-ec", PACK, folder.toString(), options, version, processor);
+                new ProcessBuilder(
+                        "bash", "-ec", PACK, folder.toString(), options, version, processor);
         bash.environment().put("CHECKOUT", Path.of("..").toAbsolutePath().toString());
         bash.environment().put("JAVA_HOME", System.getProperty("java.home"));
         return Output.of(bash).succeeded();

@@ -147,9 +147,14 @@ class HostsTest {
     void aServerOnThisMachineHasNoSshAndKeepsItsUnpackedDownload() throws Exception {
         String node =
                 HostsInit.node(
-                        "127.0.0.1:8848", "", Facts.parse(HEALTHY), "2.5.2", Path.of("/opt/nacos-2.5.2"));
+                        "127.0.0.1:8848",
+                        "",
+                        Facts.parse(HEALTHY),
+                        "2.5.2",
+                        Path.of("/opt/nacos-2.5.2"));
         UpgradeFile file =
-                UpgradeFileReader.parse("u", "platform: hosts\nway: single\nnacos2: n\nnodes:\n" + node);
+                UpgradeFileReader.parse(
+                        "u", "platform: hosts\nway: single\nnacos2: n\nnodes:\n" + node);
         Host host = file.hosts().orElseThrow().machines().get(0);
 
         assertThat(host.ssh()).isEmpty();

@@ -47,7 +47,7 @@ class JavaRuntimeTest {
                         way: single
                         nacos2: n.zip
                         nodes:
-                          - {address: "127.0.0.1:1", home: %1$s/home, user: %2$s, unit: none, heap: 1g,
+                          - {address: "127.0.0.1:8848", home: %1$s/home, user: %2$s, unit: none, heap: 1g,
                              java: %1$s/dir/java, dir: %1$s/dir, nacos2: %1$s/new}
                         """
                                 .formatted(folder, System.getProperty("user.name")));
@@ -109,6 +109,10 @@ class JavaRuntimeTest {
         List<Finding> findings = new ArrayList<>();
         JavaRuntime.available(List.of(jre("old", version, PROCESSOR, RUNS)), findings);
 
-        assertThat(findings).singleElement().extracting(Finding::evidence).asString().endsWith(version);
+        assertThat(findings)
+                .singleElement()
+                .extracting(Finding::evidence)
+                .asString()
+                .endsWith(version);
     }
 }

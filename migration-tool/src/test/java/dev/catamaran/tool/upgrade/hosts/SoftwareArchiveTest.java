@@ -33,11 +33,16 @@ class SoftwareArchiveTest {
     private static final String JAR = "target/nacos-server.jar";
     private static final Map<String, String> FILES =
             Map.of(
-                    JAR, "jar",
-                    "bin/startup.sh", "#!/bin/sh\r\necho started\r\n",
-                    "conf/配置.properties", "a=b\r\n",
-                    "plugins/._adapter.jar", "of macOS",
-                    "data/protocol/log", "of an earlier start");
+                    JAR,
+                    "jar",
+                    "bin/startup.sh",
+                    "#!/bin/sh\r\necho started\r\n",
+                    "conf/配置.properties",
+                    "a=b\r\n",
+                    "plugins/._adapter.jar",
+                    "of macOS",
+                    "data/protocol/log",
+                    "of an earlier start");
 
     @TempDir Path folder;
 
@@ -58,7 +63,8 @@ class SoftwareArchiveTest {
             try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(archive))) {
                 for (Map.Entry<String, String> file : files.entrySet()) {
                     String name = file.getKey();
-                    zip.putNextEntry(new ZipEntry(form.equals("zip") ? name : name.replace('/', '\\')));
+                    zip.putNextEntry(
+                            new ZipEntry(form.equals("zip") ? name : name.replace('/', '\\')));
                     zip.write(file.getValue().getBytes(UTF_8));
                 }
             }
@@ -98,7 +104,11 @@ class SoftwareArchiveTest {
 
     @ParameterizedTest
     @CsvSource({
-        "zip, nacos/", "windows-zip, nacos/", "zip, ''", "tar.gz, nacos/", "tar.gz, ./nacos/",
+        "zip, nacos/",
+        "windows-zip, nacos/",
+        "zip, ''",
+        "tar.gz, nacos/",
+        "tar.gz, ./nacos/",
         "tar, nacos-server-2.5.2/nacos/"
     })
     void everyFormReachesTheHostAsTheSameFolder(String form, String prefix) throws Exception {
@@ -147,7 +157,8 @@ class SoftwareArchiveTest {
         bytes[directory + 16] ^= 1;
         Files.write(archive, bytes);
 
-        assertThatThrownBy(() -> SoftwareArchive.open(archive, JAR)).hasMessageContaining("damaged");
+        assertThatThrownBy(() -> SoftwareArchive.open(archive, JAR))
+                .hasMessageContaining("damaged");
     }
 
     @ParameterizedTest
@@ -179,7 +190,8 @@ class SoftwareArchiveTest {
         Map<String, String> many = new TreeMap<>();
         IntStream.rangeClosed(0, SoftwareArchive.MAX_ENTRIES).forEach(i -> many.put("f" + i, ""));
 
-        for (Path archive : List.of(Files.write(folder.resolve("huge"), header), pack("zip", many))) {
+        for (Path archive :
+                List.of(Files.write(folder.resolve("huge"), header), pack("zip", many))) {
             assertThatThrownBy(() -> SoftwareArchive.open(archive, JAR))
                     .hasMessage("holds more than 2 GiB or 20000 files");
         }

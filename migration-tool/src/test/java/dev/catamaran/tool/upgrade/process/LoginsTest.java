@@ -146,7 +146,7 @@ class LoginsTest {
         ssh.requireRights(HOST, "nacos", "false");
         dropConnection();
 
-        assertThat(onHost("id -un; cat; env | grep -c ecret").out()).isEqualTo("root\ninput\n0\n");
+        assertThat(onHost("id -un; cat; env | grep -c 'e[c]ret'").out()).isEqualTo("root\ninput\n0\n");
         assertThat(onHost("exit 7").exitCode()).isEqualTo(7);
         assertThat(prompts)
                 .satisfiesExactly(
@@ -178,7 +178,9 @@ class LoginsTest {
         assertThatThrownBy(() -> ssh.connect(HOST))
                 .isInstanceOfSatisfying(
                         LoginException.class,
-                        e -> assertThat(e.finding("").text()).contains("no terminal", "ControlPath"));
+                        e ->
+                                assertThat(e.finding("").text())
+                                        .contains("no terminal", "ControlPath"));
         assertThat(failedLogins()).isZero();
 
         typed.add(PASSWORD);
@@ -200,8 +202,8 @@ class LoginsTest {
     void theOperatorsSharedConnectionNeedsNoPassword() throws Exception {
         program("operator", "#!/bin/sh\nprintf '%s\\n' " + Ssh.quoted(PASSWORD) + "\n");
         shell(
-                "SSH_ASKPASS=$0/operator SSH_ASKPASS_REQUIRE=force ssh -F config -o ControlPersist=60"
-                        + " -M ops@host true",
+                "SSH_ASKPASS=$0/operator SSH_ASKPASS_REQUIRE=force ssh -F config -o"
+                        + " ControlPersist=60 -M ops@host true",
                 "");
 
         ssh.connect(HOST);
