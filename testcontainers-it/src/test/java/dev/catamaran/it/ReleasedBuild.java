@@ -15,7 +15,8 @@ public enum ReleasedBuild {
     SECOND("6cde4387", "catamaran.it.released-6cde4387"),
     THIRD("0237179a", "catamaran.it.released-0237179a"),
     FOURTH("6ca8d78d", "catamaran.it.released-6ca8d78d"),
-    FIFTH("e0b2b272", "catamaran.it.released-e0b2b272");
+    FIFTH("e0b2b272", "catamaran.it.released-e0b2b272"),
+    SIXTH("a855452c", "catamaran.it.released-a855452c");
 
     private static final long LIMIT_MINUTES = 30;
 

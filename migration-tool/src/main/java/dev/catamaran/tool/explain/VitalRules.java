@@ -34,6 +34,7 @@ final class VitalRules {
 
     static List<Finding> findings(List<Vitals> all) {
         List<Finding> found = new ArrayList<>(clocks(all));
+        found.addAll(PauseRules.findings(all));
         Set<String> told = new HashSet<>();
         for (Vitals one : all) {
             found.addAll(ports(one.address(), one.ports()));

@@ -6,6 +6,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Nacos 3 keeps each config of the default namespace twice: under the tenant {@code ''}, which 2.x
@@ -54,13 +55,33 @@ public final class DefaultNamespaceSync {
 
     /** The names of the pairs on which Nacos 3 does not start, even after {@link #sync}. */
     public static List<String> conflicts(List<Pair> pairs) {
-        boolean hasRun =
-                pairs.stream().anyMatch(pair -> isCopy(pair.inEmpty()) || isCopy(pair.inPublic()));
+        boolean hasRun = hasRun(pairs);
         return pairs.stream()
                 .filter(pair -> pair.differs() && !isCopy(pair.inPublic()))
                 .filter(pair -> !hasRun || pair.inPublic().atMs() >= pair.inEmpty().atMs())
                 .map(Pair::name)
                 .toList();
+    }
+
+    /**
+     * The same where no SQL runs. It also names the deleted configs that Nacos 3 would bring back.
+     *
+     * @param orphans the configs that only the tenant {@code public} has
+     */
+    public static List<String> conflictsWithoutSync(List<Pair> pairs, List<String> orphans) {
+        return Stream.concat(
+                        pairs.stream()
+                                .filter(pair -> pair.differs() && !isCopy(pair.inPublic()))
+                                .map(Pair::name),
+                        orphans.stream()
+                                .filter(any -> hasRun(pairs))
+                                .map("%s (deleted, and would return)"::formatted))
+                .sorted()
+                .toList();
+    }
+
+    private static boolean hasRun(List<Pair> pairs) {
+        return pairs.stream().anyMatch(pair -> isCopy(pair.inEmpty()) || isCopy(pair.inPublic()));
     }
 
     /** Whether Nacos 3 wrote the row as a copy of the other tenant's. */

@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade;
 
+import dev.catamaran.tool.model.UpgradeLock;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +16,7 @@ import java.util.Locale;
 public record Canary(Kind kind, int number, boolean ofWatcher) {
 
     /** The group of all canaries, in the default namespace. */
-    public static final String GROUP = "CATAMARAN_UPGRADE";
+    public static final String GROUP = UpgradeLock.GROUP;
 
     /** Names the job that is upgrading the cluster. */
     public static final Canary LOCK = new Canary(Kind.PERSISTENT, 0, false);
@@ -38,7 +39,9 @@ public record Canary(Kind kind, int number, boolean ofWatcher) {
             return "ephemeral-" + number;
         }
         String role = ofWatcher ? "-watch-" : "-canary-";
-        return equals(LOCK) ? "lock" : kind.name().toLowerCase(Locale.ROOT) + role + number;
+        return equals(LOCK)
+                ? UpgradeLock.SERVICE
+                : kind.name().toLowerCase(Locale.ROOT) + role + number;
     }
 
     public static List<Canary> ofGate(UpgradeFile file) {

@@ -139,6 +139,11 @@ public record JobProgress(
                 rollback, steps, done, marks, List.copyOf(changed), failures, earlier, later);
     }
 
+    /** The same with the holds of another job. */
+    public JobProgress withHolds(List<String> holds) {
+        return new JobProgress(rollback, steps, done, marks, holds, failures, earlier, later);
+    }
+
     public JobProgress withReleases(String from, String to) {
         return new JobProgress(rollback, steps, done, marks, paused, failures, from, to);
     }

@@ -26,12 +26,13 @@ public interface JobStore {
     /** Keeps the persistent records from before the upgrade. */
     void saveExport(RegistryTable records, String source) throws IOException;
 
-    RegistryTable export() throws IOException;
+    /** Empty in a job that has taken over after the export. */
+    Optional<RegistryTable> export() throws IOException;
 
     /** Keeps records that the current step is carrying from one store to another. */
     void saveCarried(RegistryTable records, String source) throws IOException;
 
-    RegistryTable carried() throws IOException;
+    Optional<RegistryTable> carried() throws IOException;
 
     /** Adds to the timeline, which need not survive a power cut. */
     void append(Event event) throws IOException;

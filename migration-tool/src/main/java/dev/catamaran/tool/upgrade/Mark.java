@@ -1,68 +1,84 @@
 package dev.catamaran.tool.upgrade;
 
-import java.util.Locale;
-
 /**
  * What the current step has chosen, done or measured, as the journal keeps it for a resumed run.
- * The key of a mark is its name in lower case. Released jobs hold these keys, so never rename one.
+ * Released jobs hold the keys, so never change one.
  */
 public enum Mark {
     /** When the step began. */
-    BEGAN,
+    BEGAN("began", Scope.STEP),
     /** The security notes that the check hands to the first step, one in each line. */
-    EXPOSURES,
+    EXPOSURES("exposures", Scope.STEP),
     /** The check's other notes, in the same form. */
-    NOTES,
+    NOTES("notes", Scope.STEP),
     /** The instances from before the step are saved. */
-    BASELINE,
+    BASELINE("baseline", Scope.STEP),
     /** The step may have ordered its phase, or closed the double write. */
-    ORDERED,
-    SOAKING_SINCE,
+    ORDERED("ordered", Scope.STEP),
+    SOAKING_SINCE("soaking since", Scope.STEP),
     /** The cause of an undo, until that undo has ended. */
-    UNDOING,
-
+    UNDOING("undoing", Scope.STEP),
     /** The address of the server that the step restarts. */
-    NODE,
+    NODE("node", Scope.STEP),
     /** The release that this node ran before the step. */
-    FROM,
+    FROM("from", Scope.STEP),
     /** The name of the restart's last action that has begun. */
-    ACTION,
-    /** When all Nacos servers will have found the new raft leader. */
-    LEADER_KNOWN_AT,
-    /** All gRPC clients have left the server. */
-    DRAINED,
-    /** The peers count the server as down, although it still runs. */
-    ISOLATED,
-    /** The peers that do not yet count the starting server as up, separated by blanks. */
-    WAITING_PEERS,
-    /** The step's new server has opened its port. */
-    ANSWERED,
-    READY_SINCE,
+    ACTION("action", Scope.STEP),
     /** The server of {@code upgrade restart} did not come back as it should. */
-    FAILED,
-
-    /** When the last running server was told to stop. */
-    STOPPED_AT,
-    /** The seconds until a server served again. */
-    OUTAGE,
+    FAILED("failed", Scope.STEP),
     /** The target was started on a single server, and so may have acknowledged writes. */
-    TARGET_STARTED,
-    /** A single server's records were read through its API before its stop. */
-    CARRYING,
-    /** The value of the canary that a single server stored just before its stop. */
-    LAST_WRITE,
-    /** The node's Catamaran is too old to return the records through the files. */
-    RECORDS_LEFT,
-    /** The target has lost content, so its Derby database must not replace the old one. */
-    LOST_CONTENT,
+    TARGET_STARTED("target started", Scope.STEP),
     /** The target of an undo has served clients, and shows all that the old server had. */
-    UNDO_CARRIES,
+    UNDO_KEEPS_WRITES("undo carries", Scope.STEP),
 
+    /** When all Nacos servers will have found the new raft leader. */
+    LEADER_KNOWN_AT("leader known at", Scope.ACTIONS),
+    /** All gRPC clients have left the server. */
+    DRAINED("drained", Scope.ACTIONS),
+    /** The peers count the server as down, although it still runs. */
+    ISOLATED("isolated", Scope.ACTIONS),
+    /** The peers that do not yet count the starting server as up, separated by blanks. */
+    WAITING_PEERS("waiting peers", Scope.ACTIONS),
+    /** The step's new server has opened its port. */
+    ANSWERED("answered", Scope.ACTIONS),
+    READY_SINCE("ready since", Scope.ACTIONS),
+    /** When the last running server was told to stop. */
+    STOPPED_AT("stopped at", Scope.ACTIONS),
+    /** The seconds until a server served again. */
+    OUTAGE("outage", Scope.ACTIONS),
+    /** A single server's records were read through its API before its stop. */
+    RECORDS_SAVED("carrying", Scope.ACTIONS),
+    /** The value of the canary that a single server stored just before its stop. */
+    LAST_WRITE("last write", Scope.ACTIONS),
+    /** The node's Catamaran is too old to return the records through the files. */
+    CANNOT_RETURN_RECORDS("records left", Scope.ACTIONS),
+    /** The target has lost content, so its Derby database must not replace the old one. */
+    LOST_CONTENT("lost content", Scope.ACTIONS),
     /** The member whose records every home gets in the rollback of a whole cluster. */
-    SOURCE,
-    ALL_STOPPED;
+    SOURCE("source", Scope.ACTIONS),
+    ALL_STOPPED("all stopped", Scope.ACTIONS);
+
+    /** Who uses a mark. */
+    public enum Scope {
+        /** The step sets it, and any action may read it. */
+        STEP,
+        /** One action of a restart passes it to another, and each must declare that. */
+        ACTIONS
+    }
+
+    private final String key;
+    private final Scope scope;
+
+    Mark(String key, Scope scope) {
+        this.key = key;
+        this.scope = scope;
+    }
 
     public String key() {
-        return name().toLowerCase(Locale.ROOT).replace('_', ' ');
+        return key;
+    }
+
+    public Scope scope() {
+        return scope;
     }
 }

@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade;
 
+import dev.catamaran.tool.model.UpgradeLock;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
 import dev.catamaran.tool.upgrade.plan.Baseline;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
@@ -16,13 +17,13 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Reads the cluster and waits for it; changes nothing.
+ * Reads the cluster and waits for it. Changes go through a {@link RunningJob}.
  *
  * @param log takes the lines of progress
  * @param alarm can end any wait
  */
 public record Observer(
-        UpgradeFile file, ClusterClient cluster, Ticker ticker, Consumer<String> log, Alarm alarm) {
+        UpgradeFile file, ClusterReader cluster, Ticker ticker, Consumer<String> log, Alarm alarm) {
 
     private static final Duration POLL = Duration.ofSeconds(1);
 
@@ -48,7 +49,7 @@ public record Observer(
         default void waitingFor(String check) {}
     }
 
-    public Observer(UpgradeFile file, ClusterClient cluster, Ticker ticker, Consumer<String> log) {
+    public Observer(UpgradeFile file, ClusterReader cluster, Ticker ticker, Consumer<String> log) {
         this(file, cluster, ticker, log, () -> {});
     }
 
@@ -214,13 +215,7 @@ public record Observer(
         }
     }
 
-    /** Repeats an action until it succeeds, for as long as a gate may take. */
-    public void perform(String what, Action action)
-            throws StepFailedException, InterruptedException {
-        await(what, action.asCheck());
-    }
-
-    /** The same for a call, whose result it returns. */
+    /** Repeats a call until it succeeds, for as long as a gate may take, and returns its result. */
     public <T> T retry(String what, Call<T> call) throws StepFailedException, InterruptedException {
         return retry(what, file.times().gate(), call);
     }
@@ -234,23 +229,41 @@ public record Observer(
         return result.get(0);
     }
 
-    /** The other jobs that the cluster's lock names at any node that answers. */
-    public List<String> otherDrivers(String ownJob) {
-        TreeSet<String> others = new TreeSet<>();
+    /** The cluster's lock as each node that answers shows it, without repetitions. */
+    public List<UpgradeLock> locks() {
+        TreeSet<String> values = new TreeSet<>();
         for (String address : file.addresses()) {
             try {
-                cluster.read(address, Canary.LOCK).ifPresent(others::add);
+                cluster.read(address, Canary.LOCK).ifPresent(values::add);
             } catch (IOException down) {
                 // every node has a copy, so the others tell
             }
         }
-        return others.stream()
-                .filter(holder -> !holder.startsWith(ownJob + " "))
+        return values.stream().map(UpgradeLock::parse).toList();
+    }
+
+    /** Whether every node answers, and none has a lock. */
+    public boolean isSurelyUnlocked() {
+        try {
+            for (String address : file.addresses()) {
+                if (cluster.read(address, Canary.LOCK).isPresent()) {
+                    return false;
+                }
+            }
+            return true;
+        } catch (IOException unknown) {
+            return false;
+        }
+    }
+
+    /** A message for each other job that the cluster's lock names. */
+    public List<String> otherDrivers(String ownJob) {
+        return locks().stream()
+                .filter(lock -> !lock.isOf(ownJob))
                 .map(
-                        holder ->
-                                ("job %s is upgrading this cluster. Resume that job where it was"
-                                                + " started; if it is abandoned, add --take-over")
-                                        .formatted(holder))
+                        lock ->
+                                "job %s is upgrading this cluster. Resume that job where it was started; if it is abandoned, add --take-over"
+                                        .formatted(lock.holder()))
                 .toList();
     }
 }

@@ -71,6 +71,14 @@ public interface PlatformInspector {
         return Optional.empty();
     }
 
+    /** Keeps a job's progress apart from the journal, in place of any other; empty removes it. */
+    default void saveProgress(Optional<String> json) throws IOException, InterruptedException {}
+
+    /** That progress. It also restores what else the platform has kept with it. */
+    default Optional<String> readProgress() throws IOException, InterruptedException {
+        return Optional.empty();
+    }
+
     default TrafficControl traffic() {
         return TrafficControl.NONE;
     }

@@ -2,7 +2,6 @@ package dev.catamaran.tool.upgrade;
 
 import dev.catamaran.registry.records.InstanceKey;
 import dev.catamaran.registry.records.InstanceRecord;
-import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.tool.model.config.ConfigKey;
 import dev.catamaran.tool.upgrade.plan.ClientMove;
 import java.io.IOException;
@@ -12,10 +11,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** The calls to servers that a restart needs. Each may be repeated. */
-public interface RestartClient {
-
-    /** Whether the driver can open a new connection to a server's HTTP port. */
-    boolean canConnect(String address);
+public interface RestartClient extends ClusterReader.RestartReader {
 
     /**
      * Relays the reports of the peers whose release a server does not know, and returns those
@@ -56,8 +52,6 @@ public interface RestartClient {
     /** How many instances a server holds, also while its lists are frozen; 0 if it cannot tell. */
     long instanceCount(String address) throws IOException;
 
-    boolean pushesAreOn(String address) throws IOException;
-
     /** Sets the switch in this server's memory, and reads it back. */
     void setPushes(String address, boolean on) throws IOException;
 
@@ -77,9 +71,6 @@ public interface RestartClient {
 
     /** Lets the edits of those of these instances expire that the server no longer has. */
     void expireEditsOfEnded(String address, Collection<InstanceKey> instances) throws IOException;
-
-    /** Makes a Nacos server rebuild its cached lists of these services. */
-    void rebuildLists(String address, List<ServiceKey> services) throws IOException;
 
     /** Sets weights and offline flags as an operator would. */
     void edit(String address, List<InstanceRecord> instances) throws IOException;

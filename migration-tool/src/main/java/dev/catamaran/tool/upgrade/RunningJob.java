@@ -8,6 +8,7 @@ import dev.catamaran.tool.upgrade.plan.Step;
 import dev.catamaran.tool.upgrade.settings.TemporarySettings;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,12 +45,24 @@ public final class RunningJob implements TemporarySettings.Journal {
     }
 
     private final Observer observer;
+    private final ClusterClient cluster;
     private final Platform platform;
     private final JobStore store;
     private JobProgress progress;
+    private boolean sharingHasFailed;
 
-    public RunningJob(Observer observer, Platform platform, JobStore store, JobProgress progress) {
+    // what the current action has declared
+    private Set<Mark> readable = EnumSet.allOf(Mark.class);
+    private Set<Mark> writable = EnumSet.allOf(Mark.class);
+
+    public RunningJob(
+            Observer observer,
+            ClusterClient cluster,
+            Platform platform,
+            JobStore store,
+            JobProgress progress) {
         this.observer = observer;
+        this.cluster = cluster;
         this.platform = platform;
         this.store = store;
         this.progress = progress;
@@ -57,6 +70,49 @@ public final class RunningJob implements TemporarySettings.Journal {
 
     public JobProgress progress() {
         return progress;
+    }
+
+    public ClusterClient cluster() {
+        return cluster;
+    }
+
+    /** Repeats a change until it succeeds, for as long as a gate may take. */
+    public void perform(String what, Observer.Action action)
+            throws StepFailedException, InterruptedException {
+        observer.await(what, action.asCheck());
+    }
+
+    /** Gives the platform a {@link SharedProgress}, or removes that once the job has ended. */
+    public void share() throws InterruptedException {
+        try {
+            platform.inspector()
+                    .saveProgress(
+                            progress.current()
+                                    .map(any -> SharedProgress.of(store.id(), progress).json()));
+        } catch (IOException e) {
+            if (!sharingHasFailed) {
+                observer.warn(
+                        "only this machine has the job's current progress: " + e.getMessage());
+            }
+            sharingHasFailed = true;
+        }
+    }
+
+    /** Runs an action. Tests run with assertions, so they fail if it uses an undeclared mark. */
+    public void withOnly(Set<Mark> reads, Set<Mark> writes, Work action)
+            throws IOException, StepFailedException, InterruptedException {
+        readable = reads;
+        writable = writes;
+        try {
+            action.run();
+        } finally {
+            readable = EnumSet.allOf(Mark.class);
+            writable = readable;
+        }
+    }
+
+    private boolean mayWrite(Mark mark) {
+        return mark.scope() == Mark.Scope.STEP || writable.contains(mark);
     }
 
     public PlatformInspector inspector() {
@@ -132,11 +188,12 @@ public final class RunningJob implements TemporarySettings.Journal {
     }
 
     public Optional<String> mark(Mark mark) {
+        assert mayWrite(mark) || readable.contains(mark) : "the action does not declare " + mark;
         return progress.mark(mark);
     }
 
     public boolean has(Mark mark) {
-        return progress.has(mark);
+        return mark(mark).isPresent();
     }
 
     public void set(Mark mark) throws IOException {
@@ -144,6 +201,7 @@ public final class RunningJob implements TemporarySettings.Journal {
     }
 
     public void set(Mark mark, Object value) throws IOException {
+        assert mayWrite(mark) : "the action does not declare " + mark;
         update(now -> now.with(mark, value.toString()));
     }
 
@@ -161,6 +219,8 @@ public final class RunningJob implements TemporarySettings.Journal {
     }
 
     public void clear(Mark... marks) throws IOException {
+        assert Stream.of(marks).allMatch(this::mayWrite)
+                : "the action does not declare these marks";
         forget(key -> Stream.of(marks).map(Mark::key).anyMatch(key::equals));
     }
 
@@ -260,6 +320,10 @@ public final class RunningJob implements TemporarySettings.Journal {
             throw new InterruptedException();
         }
         set(State.BEGUN, name, address);
+        if (name == CommandName.START_COMPANION
+                || progress.current().filter(Step::onlyPrepares).isEmpty()) {
+            share();
+        }
     }
 
     private void run(CommandName name, String address)

@@ -44,6 +44,11 @@ public interface TrafficControl {
         return false;
     }
 
+    /** Whether a run has left rules or a selector at this node, which may have expired since. */
+    default boolean isRestricted(String address) throws IOException, InterruptedException {
+        return false;
+    }
+
     /**
      * Has the node itself send an HTTP request to its server after {@link #TIMEOUT}, so that a
      * switch is set back even if the driver's machine is lost. It replaces any earlier such

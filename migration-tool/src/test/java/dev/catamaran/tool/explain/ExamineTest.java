@@ -373,6 +373,20 @@ class ExamineTest {
     }
 
     @Test
+    void namesSwitchesThatAreOffWithoutAJob() throws Exception {
+        try (FakeServer server = server("2.0.3")) {
+            server.with(
+                    "/nacos/v1/ns/operator/switches",
+                    "{\"healthCheckEnabled\":false,\"pushEnabled\":false}");
+            assertThat(examined(server))
+                    .contains("health-checks-off", "pushes-off")
+                    .doesNotContain("upgrade-unfinished");
+            assertThat(finding(server, "health-checks-off").toString())
+                    .contains("no upgrade job has recorded this");
+        }
+    }
+
+    @Test
     void seesWhoGetsInWithoutALogin() throws Exception {
         try (FakeServer server = server("2.0.3").shut("serverIdentity: security")) {
             assertThat(examined(server)).containsExactly("default-identity", "behind-a-login");

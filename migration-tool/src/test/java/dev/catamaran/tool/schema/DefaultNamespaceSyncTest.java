@@ -25,6 +25,20 @@ class DefaultNamespaceSyncTest {
     }
 
     @Test
+    void withoutSqlAConfigWrittenAtBothReleasesAndADeletedOneAreNamed() {
+        Pair untouched = new Pair("untouched", false, EARLY, COPY);
+        List<Pair> pairs =
+                List.of(
+                        untouched,
+                        new Pair("both", true, LATE, EARLY),
+                        new Pair("copied", true, LATE, COPY));
+        assertThat(DefaultNamespaceSync.conflictsWithoutSync(pairs, List.of("gone")))
+                .containsExactly("both", "gone (deleted, and would return)");
+        assertThat(DefaultNamespaceSync.conflictsWithoutSync(List.of(), List.of("a user's own")))
+                .isEmpty();
+    }
+
+    @Test
     void anOutdatedCopyIsNoConflict() {
         assertThat(conflicts(List.of(new Pair("copied", true, LATE, COPY)))).isEmpty();
     }

@@ -73,6 +73,9 @@ record ObservedPlatform(
                                                             .equals(SettingsControl.NONE)
                                                     ? SettingsControl.NONE
                                                     : cluster.settings;
+                                    // each call would add a process to every command of every run
+                                    case "saveProgress", "readProgress" ->
+                                            method.invoke(cluster, arguments);
                                     case "traffic" -> observe(real.inspector().traffic());
                                     default -> method.invoke(real.inspector(), arguments);
                                 };
@@ -97,6 +100,11 @@ record ObservedPlatform(
             boolean inForce = real.restrict(address, access);
             restarts.setAccess(address, inForce ? access : Access.EVERYONE);
             return inForce;
+        }
+
+        @Override
+        public boolean isRestricted(String address) throws IOException, InterruptedException {
+            return restarts.isRestricted(address) && real.isRestricted(address);
         }
 
         @Override

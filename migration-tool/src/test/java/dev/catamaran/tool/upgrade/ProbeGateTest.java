@@ -6,6 +6,7 @@ import dev.catamaran.tool.upgrade.driver.Admission;
 import dev.catamaran.tool.upgrade.driver.Driver;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.plan.Step;
+import dev.catamaran.tool.upgrade.restart.Holds;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -49,7 +50,8 @@ class ProbeGateTest {
         run.undoesHarm = true;
         Observer observer = run.observer();
         JobProgress plan =
-                new Admission(observer, Optional.empty(), false).upgrade(run.cluster, Set.of());
+                new Admission(observer, Optional.empty(), Optional.empty())
+                        .upgrade(run.cluster, Set.of());
         Platform platform =
                 new Probed(
                         run.cluster,
@@ -67,7 +69,9 @@ class ProbeGateTest {
                         step -> true,
                         false);
 
-        Driver.Result result = new Driver(observer, platform, run, plan, options).run();
+        Driver.Result result =
+                new Driver(observer, run.cluster, Holds.OF_DRIVER, platform, run, plan, options)
+                        .run();
 
         assertThat(result.outcome()).as(result.message()).isEqualTo(expected);
         assertThat(result.message().contains("not Ready")).isEqualTo(delayMinutes == 0);

@@ -46,6 +46,8 @@ class RestartSequenceTest {
 
     @Test
     void eachServerRestartsOnceAndIsAdmittedOnlyWithCurrentConfigs() {
+        // the driver does not repeat a lost report of a stop
+        cluster.dropsCalls = false;
         cluster.hook =
                 what ->
                         assertThat(cluster.machines)

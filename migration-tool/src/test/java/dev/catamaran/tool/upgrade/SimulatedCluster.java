@@ -149,6 +149,7 @@ final class SimulatedCluster implements ClusterClient, Platform, PlatformInspect
 
     final SimulatedSwaps swaps = new SimulatedSwaps(this);
     List<String> bootProblems = List.of();
+    Optional<String> sharedProgress = Optional.empty();
 
     /** A command of a swap that fails after it has taken effect. */
     String failsLate = "";
@@ -483,6 +484,22 @@ final class SimulatedCluster implements ClusterClient, Platform, PlatformInspect
         if (!canary.equals(Canary.LOCK) || undoneUnlocks-- <= 0) {
             canaries.remove(canary);
         }
+    }
+
+    @Override
+    public void removeEarlierConfigs(String address) throws IOException {
+        // simulated canaries have the same name in every run
+        reach(address);
+    }
+
+    @Override
+    public void saveProgress(Optional<String> json) {
+        sharedProgress = json;
+    }
+
+    @Override
+    public Optional<String> readProgress() {
+        return sharedProgress;
     }
 
     @Override

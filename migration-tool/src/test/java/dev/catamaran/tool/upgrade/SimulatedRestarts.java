@@ -236,6 +236,12 @@ final class SimulatedRestarts implements RestartClient, TrafficControl {
         return hasFilter;
     }
 
+    /** As with iptables, an expired rule stays in the list until somebody removes it. */
+    @Override
+    public boolean isRestricted(String address) {
+        return rules.containsKey(address) && rules.get(address).access() != Access.EVERYONE;
+    }
+
     @Override
     public boolean canDelayWrites(String address) {
         return delaysWrites;
@@ -244,10 +250,15 @@ final class SimulatedRestarts implements RestartClient, TrafficControl {
     @Override
     public void delayWrites(Duration time) {
         cluster.forbid(time.toSeconds() > 6, "a delay would outlive a killed driver by over 6 s");
+        if (time.isZero() && delayedSinceMs < 0) {
+            return;
+        }
+        // the delay of a killed driver has ended by itself
+        long endedMs = Math.min(cluster.nowMs(), delayedUntilMs);
         delayedUntilMs = cluster.nowMs() + time.toMillis();
         if (time.isZero()) {
             delaysMs.add(cluster.nowMs() - delayedSinceMs);
-            retransmittedAtMs = 2 * cluster.nowMs() - delayedSinceMs;
+            retransmittedAtMs = 2 * endedMs - delayedSinceMs;
             delayedSinceMs = -1;
         } else if (delayedSinceMs < 0) {
             cluster.forbid(

@@ -43,6 +43,11 @@ final class SimulatedSettings implements SettingsControl {
     }
 
     @Override
+    public boolean hasTemporarySettings(String address) {
+        return inForce.stream().anyMatch(entry -> entry.getKey().equals(address));
+    }
+
+    @Override
     public Result probe(String address, TemporarySetting setting) {
         return result == Result.RELOADED ? Result.POSSIBLE : result;
     }

@@ -191,7 +191,7 @@ final class SimulatedSwaps implements SwapClient {
     }
 
     @Override
-    public List<String> namespaceConflicts(String address) {
+    public List<String> namespaceConflicts(String address, boolean synced) {
         return List.of();
     }
 

@@ -8,12 +8,14 @@ import dev.catamaran.tool.upgrade.driver.Admission;
 import dev.catamaran.tool.upgrade.driver.Driver;
 import dev.catamaran.tool.upgrade.driver.Driver.Outcome;
 import dev.catamaran.tool.upgrade.driver.Driver.Result;
+import dev.catamaran.tool.upgrade.driver.Inheritance;
 import dev.catamaran.tool.upgrade.file.Example;
 import dev.catamaran.tool.upgrade.file.InvalidFileException;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
 import dev.catamaran.tool.upgrade.file.UpgradeFileReader;
 import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.plan.Software;
+import dev.catamaran.tool.upgrade.restart.Holds;
 import dev.catamaran.tool.upgrade.watch.Event;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -62,8 +64,9 @@ public final class Simulation implements JobStore {
     private int jobs;
     private @Nullable JobProgress saved;
     final Map<Saved<?>, Object> files = new HashMap<>();
-    private RegistryTable export = RegistryTable.EMPTY;
-    private RegistryTable carried = RegistryTable.EMPTY;
+    Holds holds = Holds.OF_DRIVER;
+    private Optional<RegistryTable> export = Optional.empty();
+    private Optional<RegistryTable> carried = Optional.empty();
 
     public Simulation(long seed) {
         this(new SimulatedCluster(seed, seed % 4 == 3 ? 5 : 3), "anna");
@@ -163,14 +166,14 @@ public final class Simulation implements JobStore {
 
     @Override
     public void saveCarried(RegistryTable records, String source) throws IOException {
-        carried = records;
+        carried = Optional.of(records);
         if (carriedFile.isPresent()) {
             Files.writeString(carriedFile.get(), "export of " + source);
         }
     }
 
     @Override
-    public RegistryTable carried() {
+    public Optional<RegistryTable> carried() {
         return carried;
     }
 
@@ -182,13 +185,14 @@ public final class Simulation implements JobStore {
         Observer observer = observer();
         JobProgress progress;
         try {
-            Admission admission =
-                    new Admission(
-                            observer,
-                            Optional.ofNullable(saved)
-                                    .map(it -> new Admission.Unfinished(id(), it)),
-                            takeOver);
-            progress = verb.admit(admission);
+            Optional<Admission.Unfinished> own =
+                    Optional.ofNullable(saved).map(it -> new Admission.Unfinished(id(), it));
+            Optional<Inheritance> inherited =
+                    takeOver
+                            ? Optional.of(
+                                    Inheritance.find(observer, platform.inspector(), own, accepted))
+                            : Optional.empty();
+            progress = verb.admit(new Admission(observer, own, inherited));
         } catch (StepFailedException | InterruptedException refusal) {
             return new Result(
                     Outcome.REFUSED,
@@ -198,6 +202,8 @@ public final class Simulation implements JobStore {
         if (saved == null || takeOver) {
             jobs++;
             files.clear();
+            export = Optional.empty();
+            carried = Optional.empty();
         }
         Driver.Options options =
                 new Driver.Options(
@@ -210,7 +216,8 @@ public final class Simulation implements JobStore {
                         accepted,
                         step -> confirms,
                         restoreEdits);
-        Result result = new Driver(observer, platform, this, progress, options).run();
+        Result result =
+                new Driver(observer, cluster, holds, platform, this, progress, options).run();
         if (List.of(Outcome.UPGRADED, Outcome.ROLLED_BACK, Outcome.REFUSED, Outcome.RESTARTED)
                 .contains(result.outcome())) {
             saved = null;
@@ -286,11 +293,11 @@ public final class Simulation implements JobStore {
 
     @Override
     public void saveExport(RegistryTable records, String source) {
-        export = records;
+        export = Optional.of(records);
     }
 
     @Override
-    public RegistryTable export() {
+    public Optional<RegistryTable> export() {
         return export;
     }
 

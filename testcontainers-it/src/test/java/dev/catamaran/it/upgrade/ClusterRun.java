@@ -278,7 +278,7 @@ abstract class ClusterRun {
 
     /** Lets the released driver run up to a step, or kills it, and changes to this build. */
     void pauseReleasedJob(String step) throws IOException {
-        if (row.has("killed-in-0.4.0")) {
+        if (row.has("killed-in-0.4.0") || row.has("killed-in-0.5.0")) {
             driver.killWhen(output -> output.contains("prepare-new"), "upgrade", FILE, "--yes");
         } else {
             driver.expect(0, "upgrade", FILE, "--until", step);
@@ -286,9 +286,18 @@ abstract class ClusterRun {
         use(Supplies.root());
     }
 
+    /** A command with the answers that this row's database needs. */
+    final List<String> accepting(String... words) {
+        List<String> command = new ArrayList<>(List.of(words));
+        if (row.has(Postgres.OPTION)) {
+            command.add("--accept=database-backup");
+        }
+        return command;
+    }
+
     /** Runs the driver to its end, which must undo nothing, judges that, and returns its output. */
     String upgrade(String release) throws IOException {
-        List<String> command = new ArrayList<>(List.of("upgrade", FILE, "--yes"));
+        List<String> command = accepting("upgrade", FILE, "--yes");
         if (row.has("heavy")) {
             // this load takes an instance offline, and means it to stay so
             command.add("--accept=offline-flag-kept");
@@ -296,13 +305,14 @@ abstract class ClusterRun {
             // only audited persistent instances are deregistered
             audit();
         }
-        if (row.has(Postgres.OPTION)) {
-            command.add("--accept=database-backup");
-        }
         probedInJraft = false;
         long from = System.currentTimeMillis();
         if (row.has("kill")) {
             killDriver();
+        }
+        if (row.has(LostJournal.OPTION)) {
+            loseJournal(command.toArray(String[]::new));
+            command.add("--take-over");
         }
         AtomicLong preflightEnded = new AtomicLong(from);
         AtomicLong rollBegan = new AtomicLong(Recording.NEVER);
@@ -393,6 +403,12 @@ abstract class ClusterRun {
             return ifStaged;
         }
         return row.isSingle() ? Judge.Period.SINGLE : Judge.Period.ROLL;
+    }
+
+    /** Runs a command until its second server is stopped, and loses the driver with its journal. */
+    void loseJournal(String... command) throws IOException {
+        driver.killWhen(LostJournal.SECOND_STOP.asPredicate(), command);
+        driver.useJournalIn("second-machine");
     }
 
     /** Kills the driver while a server is stopped, or in a roll while it holds pushes. */
@@ -560,6 +576,29 @@ abstract class ClusterRun {
         command.addAll(List.of("-A", "Catamaran-Test"));
         command.addAll(List.of(options));
         return Hosts.execute(asOperator(command));
+    }
+
+    /** The options of {@link #curl} for the admin, whose password is in no argument. */
+    String[] asAdmin(String server, String release, String method) throws IOException {
+        Path form = folder.resolve("login-form");
+        Files.writeString(form, "username=%s&password=%s".formatted(Hosts.ADMIN, Logins.PASSWORD));
+        String route =
+                release.startsWith("3.") ? "/nacos/v3/auth/user/login" : "/nacos/v1/auth/login";
+        String answer =
+                Hosts.execute(
+                        asOperator(
+                                        List.of(
+                                                "curl",
+                                                "--noproxy",
+                                                "*",
+                                                "-fsSm",
+                                                "20",
+                                                "-d",
+                                                "@-",
+                                                "http://" + server + route))
+                                .redirectInput(form.toFile()));
+        String token = JsonMapper.shared().readTree(answer).path("accessToken").asString("");
+        return new String[] {"--fail", "-X", method, "-H", "Authorization: Bearer " + token};
     }
 
     void awaitRoute(String server, String path) {

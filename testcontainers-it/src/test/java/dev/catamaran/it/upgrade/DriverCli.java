@@ -33,6 +33,7 @@ final class DriverCli {
     private final Map<String, String> environment;
     private Path release;
     private int commands;
+    private String journal = "";
 
     DriverCli(ClusterRun run) {
         this.run = run;
@@ -57,6 +58,11 @@ final class DriverCli {
         Hosts.execute(
                 new ProcessBuilder("tar", "-xzf", archive.toString(), "--strip-components=1")
                         .directory(release.toFile()));
+    }
+
+    /** From now on, the journal is in this subfolder; an empty name is the first journal's. */
+    void useJournalIn(String name) {
+        journal = name;
     }
 
     void uninstall() throws IOException {
@@ -119,7 +125,7 @@ final class DriverCli {
                         .directory(folder.toFile())
                         .redirectOutput(out.toFile())
                         .redirectError(err.toFile());
-        builder.environment().put("XDG_DATA_HOME", folder.toString());
+        builder.environment().put("XDG_DATA_HOME", folder.resolve(journal).toString());
         builder.environment().putAll(environment);
         builder.environment().putAll(variables);
         run.note("catamaran " + String.join(" ", arguments) + " 2>" + err.getFileName());

@@ -145,6 +145,11 @@ final class KubernetesSetup extends ContainerSetup {
         softly.assertThat(node.shell("kubectl get jobs,roles,pdb,configmaps,statefulsets -o name"))
                 .as("what the driver leaves")
                 .doesNotContain("upgrade", "companion");
+        if (row.has(LostJournal.OPTION)) {
+            softly.assertThat(node.shell("kubectl get services,pods,secrets -o yaml"))
+                    .as("selectors, labels and the copy of the progress")
+                    .doesNotContain("catamaran-serving:", "name: nacos-upgrade-saved\n");
+        }
         if (row.has("hostile")) {
             softly.assertThat(node.folder().resolve("log/hostile.log"))
                     .content()
@@ -293,6 +298,18 @@ final class KubernetesSetup extends ContainerSetup {
                         "--until",
                         "catamaran-2");
         softly.assertThat(ended.text()).as("the second pod's progress").contains("resuming job");
+    }
+
+    @Override
+    void loseJournal(String... command) throws IOException {
+        driver.killWhen(LostJournal.SECOND_STOP.asPredicate(), command);
+        node.shell(
+                """
+                kubectl delete job nacos-upgrade --cascade=orphan
+                kubectl delete pod -l job-name=nacos-upgrade --force --grace-period=0
+                kubectl delete pvc nacos-upgrade
+                """);
+        note(node.shell("kubectl get pods,pvc,services -o wide"));
     }
 
     /** The quota has room for the server, the driver and its probe, but not for the trial. */

@@ -29,7 +29,7 @@ public record Scenario(
     static final String SELECTION = "catamaran.it.scenarios";
 
     private static final String COMMON_OPTIONS =
-            "stock|heavy|http-only|no-miss|paused-job|paused-by-0.[34].0|killed-in-0.4.0|small|no-filter|default-settle|check|hooks|kill|via=.+";
+            "stock|heavy|http-only|no-miss|paused-job|paused-by-0.[34].0|killed-in-0.[45].0|lost-journal|small|no-filter|default-settle|check|hooks|kill|via=.+";
     private static final String HOST_OPTIONS =
             "aged|hardened|old-bash|old-file|faults|aftermath|same-database|new-secrets|interrupted|restart|(logins|start|storage|timezone|filter|earlier|nginx|access)=.+";
 
@@ -132,6 +132,9 @@ public record Scenario(
 
     /** The released build that begins the job, if this build does not. */
     Optional<ReleasedBuild> pausedBy() {
+        if (has("killed-in-0.5.0")) {
+            return Optional.of(ReleasedBuild.SIXTH);
+        }
         if (has("paused-by-0.4.0") || has("killed-in-0.4.0")) {
             return Optional.of(ReleasedBuild.FIFTH);
         }

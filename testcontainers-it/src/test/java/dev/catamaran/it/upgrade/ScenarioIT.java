@@ -57,6 +57,9 @@ class ScenarioIT {
                     } else {
                         upgradeCluster(run, row);
                     }
+                    if (row.has(LostJournal.OPTION)) {
+                        new LostJournal(run).finish();
+                    }
                     run.afterUpgrade();
                 });
     }
@@ -98,6 +101,9 @@ class ScenarioIT {
             rollBack(run, "soak", Judge.Period.OUTAGE);
         } else if (row.direction().equals("rollback")) {
             rollBack(run, "roll-1", Judge.Period.ROLL);
+            if (row.has(Postgres.OPTION)) {
+                new Postgres((HostsSetup) run).changeConfigsAndFollowTheCheck();
+            }
         }
         run.upgrade(row.last());
         if (row.has("hooks")) {
@@ -114,7 +120,11 @@ class ScenarioIT {
         long from = System.currentTimeMillis();
         // a released driver's job is rolled back exactly as that driver left it
         if (run.row.pausedBy().isEmpty() || !step.equals("catamaran-1")) {
-            run.driver.expect(0, "upgrade", FILE, "--until", step);
+            run.driver.expect(
+                    0, run.accepting("upgrade", FILE, "--until", step).toArray(String[]::new));
+        }
+        if (run.row.has(Postgres.OPTION)) {
+            new Postgres((HostsSetup) run).publishAtNacos3();
         }
         run.audit();
         run.driver.expect(0, "upgrade", "rollback", FILE);

@@ -3,7 +3,10 @@ package dev.catamaran.tool.command.upgrade;
 import dev.catamaran.tool.command.common.ExitCodes;
 import dev.catamaran.tool.command.common.JournalOptions;
 import dev.catamaran.tool.job.Job;
+import dev.catamaran.tool.job.Journal;
+import dev.catamaran.tool.model.UpgradeLock;
 import dev.catamaran.tool.upgrade.Canary;
+import dev.catamaran.tool.upgrade.Platform;
 import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.kubernetes.JobLauncher;
 import dev.catamaran.tool.upgrade.live.UpgradeJob;
@@ -83,9 +86,6 @@ final class UpgradeCleanupCommand implements Callable<Integer> {
             List<Leftover> found;
             try {
                 requireEnded(session);
-                if (!JobLauncher.isNeeded(session.file())) {
-                    session.requireLogin();
-                }
                 found = cleanup.list();
             } catch (IOException | StepFailedException e) {
                 return session.printer().refusal(String.valueOf(e.getMessage()));
@@ -95,29 +95,40 @@ final class UpgradeCleanupCommand implements Callable<Integer> {
     }
 
     private void requireEnded(UpgradeOptions.Session session)
-            throws IOException, StepFailedException {
+            throws IOException, StepFailedException, InterruptedException {
         if (JobLauncher.isNeeded(session.file())) {
             // the servers are out of reach, so the list tells by the objects of Kubernetes
             return;
         }
-        // the rollback of a single server holds no lock
-        Optional<String> open =
-                UpgradeRun.unfinished(
-                                journals,
-                                new UpgradeJob(
-                                        session.observer(), session.source(), session.jobs(), ""))
-                        .map(Job::id);
-        for (String address : session.file().addresses()) {
-            Optional<String> job =
-                    open.isPresent() ? open : session.cluster().read(address, Canary.LOCK);
-            if (job.isPresent()) {
-                throw new IOException(
-                        "job "
-                                + job.get()
-                                + " has not ended, and needs these files. Finish it or roll it back"
-                                + " first");
+        session.requireLogin();
+        Platform platform = session.platformForCheck();
+        UpgradeJob job =
+                new UpgradeJob(
+                        session.observer(),
+                        session.cluster(),
+                        session.source(),
+                        session.jobs(),
+                        "");
+        Optional<Job> own = UpgradeRun.unfinished(journals, job);
+        if (own.isPresent()) {
+            try (Journal journal = journals.open(System.getenv())) {
+                if (!job.closeIfSuperseded(journal, own.get(), platform)) {
+                    throw unfinished(own.get().id());
+                }
             }
         }
+        for (String address : session.file().addresses()) {
+            Optional<String> lock = session.cluster().read(address, Canary.LOCK);
+            if (lock.isPresent()) {
+                throw unfinished(UpgradeLock.parse(lock.get()).holder());
+            }
+        }
+    }
+
+    private static IOException unfinished(String job) {
+        return new IOException(
+                "job %s has not ended, and needs these files. Finish it or roll it back first, with --take-over if it is another machine's"
+                        .formatted(job));
     }
 
     private int clean(Cleanup cleanup, List<Leftover> found, UpgradePrinter printer)

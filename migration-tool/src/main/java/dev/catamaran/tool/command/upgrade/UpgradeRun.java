@@ -15,6 +15,7 @@ import dev.catamaran.tool.upgrade.Platform;
 import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.driver.Admission;
 import dev.catamaran.tool.upgrade.driver.Driver;
+import dev.catamaran.tool.upgrade.driver.Inheritance;
 import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.kubernetes.JobLauncher;
 import dev.catamaran.tool.upgrade.live.UpgradeJob;
@@ -90,7 +91,9 @@ final class UpgradeRun {
 
     @Option(
             names = "--take-over",
-            description = "Abandon any other job of this cluster, and plan from its present state.")
+            description =
+                    "Replace any other job of this cluster: release what it holds, and continue"
+                            + " from the present state.")
     private boolean takeOver;
 
     @Option(
@@ -163,18 +166,26 @@ final class UpgradeRun {
             UpgradeJob job =
                     new UpgradeJob(
                             session.observer(),
+                            session.cluster(),
                             session.source(),
                             folders,
                             new ToolVersion().getVersion()[0]);
             Optional<Job> unfinished = unfinished(journals, job);
+            // before any server is read, since the platform resolves the names of containers
+            Platform platform = session.platformForCheck();
+            Optional<Inheritance> inherited =
+                    takeOver
+                            ? Optional.of(job.inheritance(unfinished, platform, common.accepted()))
+                            : Optional.empty();
             UpgradeOptions.Session due =
-                    session.current(UpgradeJob.target(unfinished.filter(any -> !takeOver)));
+                    session.current(
+                            takeOver
+                                    ? inherited.flatMap(Inheritance::job).map(JobProgress::target)
+                                    : UpgradeJob.target(unfinished));
             if (!due.file().equals(session.file())) {
                 return drive(due, verb, goal);
             }
-            // before any server is read, since the platform resolves the names of containers
-            Platform platform = session.platformForCheck();
-            Admission admission = job.admission(unfinished, takeOver);
+            Admission admission = job.admission(unfinished, inherited);
             JobProgress progress =
                     switch (goal) {
                         case UPGRADE -> admission.upgrade(platform, common.accepted());
@@ -183,6 +194,8 @@ final class UpgradeRun {
                     };
             if (goal == Goal.ROLLBACK
                     && unfinished.isEmpty()
+                    && progress.steps().get(0).kind() == Step.Kind.RETURN
+                    && inherited.flatMap(Inheritance::job).isEmpty()
                     && session.file().way() == Way.SINGLE) {
                 requireWayBack(session, platform, progress.target());
             }

@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param mixed services that no copy of 2.x can hold as they are, each with the reason
  * @param unread how many services were left out of that look
  * @param door who gets in without a login
+ * @param paused what an upgrade job or an operator has paused
  */
 public record Vitals(
         String address,
@@ -24,7 +25,8 @@ public record Vitals(
         Optional<String> notReady,
         List<String> mixed,
         int unread,
-        Door door) {
+        Door door,
+        Paused paused) {
 
     public Vitals {
         requireNonNull(address, "address is null");
@@ -33,6 +35,16 @@ public record Vitals(
         requireNonNull(notReady, "notReady is null");
         mixed = List.copyOf(mixed);
         requireNonNull(door, "door is null");
+    }
+
+    /**
+     * What an upgrade job pauses, and an operator may have paused too.
+     *
+     * @param lock the job that has locked the cluster
+     */
+    public record Paused(Optional<String> lock, boolean healthChecks, boolean pushes) {
+
+        static final Paused NOT_SEEN = new Paused(Optional.empty(), false, false);
     }
 
     /** What a port of a server is for. */

@@ -1,16 +1,21 @@
 package dev.catamaran.tool.explain.vitals;
 
 import dev.catamaran.judgement.MemberVersion;
+import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.tool.explain.vitals.Vitals.Door;
+import dev.catamaran.tool.explain.vitals.Vitals.Paused;
 import dev.catamaran.tool.explain.vitals.Vitals.Port;
 import dev.catamaran.tool.explain.vitals.Vitals.Role;
 import dev.catamaran.tool.live.nacos.Catalog;
 import dev.catamaran.tool.live.nacos.ClusterAccess;
 import dev.catamaran.tool.live.nacos.HttpLook;
+import dev.catamaran.tool.live.nacos.Instances;
 import dev.catamaran.tool.live.nacos.ServerApi;
 import dev.catamaran.tool.live.nacos.ServerCall;
+import dev.catamaran.tool.live.nacos.ServerKind;
 import dev.catamaran.tool.live.nacos.ServerReply;
 import dev.catamaran.tool.live.nacos.Transport;
+import dev.catamaran.tool.model.UpgradeLock;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -19,11 +24,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
@@ -71,7 +78,8 @@ public final class VitalsReader implements AutoCloseable {
                 notReady(base),
                 mixed.found(),
                 mixed.unread(),
-                door(base));
+                door(base),
+                paused(base, version));
     }
 
     /** Looks at the clock and the ports of a member of ours, which tells all the rest itself. */
@@ -90,7 +98,8 @@ public final class VitalsReader implements AutoCloseable {
                 Optional.empty(),
                 List.of(),
                 0,
-                Door.UNKNOWN);
+                Door.UNKNOWN,
+                Paused.NOT_SEEN);
     }
 
     /** The port to which clients of 2.x connect when they are given this address. */
@@ -149,6 +158,35 @@ public final class VitalsReader implements AutoCloseable {
             return Optional.empty();
         } catch (IOException shut) {
             return Optional.of(String.valueOf(shut.getMessage()));
+        }
+    }
+
+    private Paused paused(URI base, Optional<MemberVersion> version) {
+        boolean v3 = version.filter(known -> known.major() >= 3).isPresent();
+        ServerKind kind = v3 ? ServerKind.ANY_WITH_V3 : ServerKind.ANY_WITH_V1;
+        try {
+            Map<String, String> switches = new ServerApi(http.at(base), kind).switches();
+            return new Paused(
+                    lock(base, kind),
+                    "false".equals(switches.get("healthCheckEnabled")),
+                    "false".equals(switches.get("pushEnabled")));
+        } catch (IOException unreadable) {
+            // another finding says that the server is silent or wants credentials
+            return Paused.NOT_SEEN;
+        }
+    }
+
+    private Optional<String> lock(URI base, ServerKind kind) {
+        ServiceKey lock =
+                ServiceKey.of(ServiceKey.DEFAULT_NAMESPACE, UpgradeLock.GROUP, UpgradeLock.SERVICE);
+        try {
+            return new Instances(http.at(base), kind)
+                    .list(lock).stream()
+                            .flatMap(one -> Stream.ofNullable(one.metadata().get(UpgradeLock.KEY)))
+                            .map(value -> UpgradeLock.parse(value).holder())
+                            .findFirst();
+        } catch (IOException notReady) {
+            return Optional.empty();
         }
     }
 

@@ -112,6 +112,17 @@ public final class ConfigClient {
                         .formatted(server.address(), MAX_LISTINGS));
     }
 
+    /** The first hundred configs of one group. */
+    public List<ConfigKey> listGroup(String namespace, String group) throws IOException {
+        ServerCall call = search("accurate", namespaceId(namespace), group, "").page(1, 100);
+        return server.call(call)
+                .json()
+                .findPath("pageItems")
+                .valueStream()
+                .map(row -> new ConfigKey(namespace, group, text(row, "dataId")))
+                .toList();
+    }
+
     /** The ids of the namespaces that hold configs, whether or not they are declared. */
     public Set<String> namespacesInUse() throws IOException {
         Set<String> ids = new HashSet<>();
@@ -157,7 +168,7 @@ public final class ConfigClient {
      * stored text beside the content, so the two differ only if a plugin has decrypted that.
      */
     public boolean decryptsConfigs() throws IOException {
-        JsonNode page = server.probe(search("blur", "*", "cipher-*").page(1, 20)).jsonIfOk();
+        JsonNode page = server.probe(search("blur", "*", "", "cipher-*").page(1, 20)).jsonIfOk();
         for (JsonNode row : page.findPath("pageItems")) {
             ConfigKey key =
                     new ConfigKey(
@@ -317,14 +328,14 @@ public final class ConfigClient {
 
     /** A search in a namespace, which may hold {@code *} if {@code search} is {@code blur}. */
     ServerCall search(String search, String namespaceId) {
-        return search(search, namespaceId, "");
+        return search(search, namespaceId, "", "");
     }
 
-    private ServerCall search(String search, String namespaceId, String dataId) {
+    private ServerCall search(String search, String namespaceId, String group, String dataId) {
         return ServerCall.of("GET", isV3 ? V3 + "/list" : V1)
                 .with("search", search)
                 .with(isV3 ? "namespaceId" : "tenant", namespaceId)
-                .with(isV3 ? "groupName" : "group", "")
+                .with(isV3 ? "groupName" : "group", group)
                 .with("dataId", dataId);
     }
 

@@ -104,11 +104,11 @@ public final class UpgradeRehearsal {
             Observer observer = new Observer(servers.file(), cluster, Ticker.SYSTEM, log);
             awaitOldCluster(observer, servers, records.instanceCount());
             heartbeats.start();
-            UpgradeJob job = new UpgradeJob(observer, folder, folder, version);
+            UpgradeJob job = new UpgradeJob(observer, cluster, folder, folder, version);
             return job.run(
                     journal,
                     Optional.empty(),
-                    job.admission(Optional.empty(), false).upgrade(servers, Set.of()),
+                    job.admission(Optional.empty(), Optional.empty()).upgrade(servers, Set.of()),
                     jobFolder -> servers,
                     new Driver.Options(
                             Optional.empty(),

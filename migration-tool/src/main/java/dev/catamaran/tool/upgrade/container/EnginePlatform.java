@@ -97,6 +97,16 @@ public abstract class EnginePlatform implements ServerControl {
     /** The engine of a node or of the companion. */
     protected abstract DockerEngine engine(String address);
 
+    @Override
+    public void saveProgress(Optional<String> json) throws IOException {
+        saved.saveProgress(json);
+    }
+
+    @Override
+    public Optional<String> readProgress() throws IOException {
+        return saved.readProgress();
+    }
+
     /** The name of a node in the saved files. */
     protected abstract String name(String address);
 

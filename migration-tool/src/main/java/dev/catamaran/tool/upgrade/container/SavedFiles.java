@@ -22,6 +22,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public record SavedFiles(Path folder, String remedy) {
     static final String LOCALES = "locales.json";
+    private static final String PROGRESS = "progress.json";
     private static final FileAttribute<?> PRIVATE =
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
 
@@ -40,6 +41,21 @@ public record SavedFiles(Path folder, String remedy) {
         } catch (NoSuchFileException e) {
             throw new IOException(e.getFile() + " is missing. " + remedy, e);
         }
+    }
+
+    /** Keeps a job's progress for a driver that takes over; empty removes it. */
+    public void saveProgress(Optional<String> json) throws IOException {
+        if (json.isPresent()) {
+            write(PROGRESS, json.get());
+        } else {
+            Files.deleteIfExists(folder.resolve(PROGRESS));
+        }
+    }
+
+    public Optional<String> readProgress() throws IOException {
+        return Files.notExists(folder.resolve(PROGRESS))
+                ? Optional.empty()
+                : Optional.of(read(PROGRESS));
     }
 
     public void save(String server, ContainerSettings settings) throws IOException {

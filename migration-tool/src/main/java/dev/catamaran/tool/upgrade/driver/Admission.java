@@ -3,7 +3,6 @@ package dev.catamaran.tool.upgrade.driver;
 import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.tool.companion.SecurityNotes;
 import dev.catamaran.tool.release.NacosReleases;
-import dev.catamaran.tool.upgrade.Canary;
 import dev.catamaran.tool.upgrade.JobProgress;
 import dev.catamaran.tool.upgrade.Mark;
 import dev.catamaran.tool.upgrade.Observer;
@@ -22,23 +21,25 @@ import dev.catamaran.tool.upgrade.plan.Step;
 import dev.catamaran.tool.upgrade.plan.Stores;
 import dev.catamaran.tool.upgrade.plan.SwapPlanner;
 import dev.catamaran.tool.upgrade.restart.DoubleWrite;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
  * Decides whether a run may begin, and with which steps. It changes no server.
  *
- * @param takeOver whether to plan anew, whichever job has the cluster
+ * @param takeOver what the run inherits, if it replaces whichever job has the cluster
  */
 public record Admission(
-        Observer observer, Optional<Admission.Unfinished> unfinished, boolean takeOver) {
+        Observer observer,
+        Optional<Admission.Unfinished> unfinished,
+        Optional<Inheritance> takeOver) {
 
     /**
      * A job of this cluster that has not ended.
@@ -56,7 +57,7 @@ public record Admission(
             throws StepFailedException, InterruptedException {
         refuseOtherDrivers();
         refuseUnfinishedRestart();
-        Optional<JobProgress> resumed = resumed();
+        Optional<JobProgress> resumed = resumed(job -> !job.rollback() && !job.restarts());
         if (resumed.isPresent()) {
             if (resumed.get().rollback()) {
                 throw new StepFailedException(
@@ -112,34 +113,21 @@ public record Admission(
     /** A job is found by its addresses, which a cluster that was installed anew has too. */
     private void refuseAnotherInstallation(JobProgress progress)
             throws StepFailedException, InterruptedException {
-        if (progress.done().isEmpty() || progress.current().isEmpty()) {
+        if (takeOver.isPresent() || progress.done().isEmpty() || progress.current().isEmpty()) {
             return;
         }
         // a server that has just started may list the lock late
-        if (!observer.poll("this job's lock", Duration.ofSeconds(10), this::lockIfSurelyAbsent)
-                .isEmpty()) {
+        Observer.Check locked =
+                () -> observer.isSurelyUnlocked() ? List.of("no server lists it") : List.of();
+        if (!observer.poll("this job's lock", Duration.ofSeconds(10), locked).isEmpty()) {
             throw new StepFailedException(
-                    "job %s has not ended, but no server has its lock, so these addresses may have been installed anew. Add --take-over to check and plan from the present state"
+                    "job %s has not ended, but no server has its lock, so another job has taken it over, or these addresses have been installed anew. Add --take-over to check and plan from the present state"
                             .formatted(unfinished.orElseThrow().id()));
         }
     }
 
-    private List<String> lockIfSurelyAbsent() {
-        try {
-            for (String address : observer.addresses()) {
-                if (observer.cluster().read(address, Canary.LOCK).isPresent()) {
-                    return List.of();
-                }
-            }
-            return List.of("no server lists it");
-        } catch (IOException unknown) {
-            // the job may have stopped that server, and must go on to start it
-            return List.of();
-        }
-    }
-
     private void refuseUnfinishedRestart() throws StepFailedException {
-        if (resumed().filter(JobProgress::restarts).isPresent()) {
+        if (takeOver.isEmpty() && unfinished.filter(job -> job.progress().restarts()).isPresent()) {
             throw new StepFailedException(
                     "a restart of this cluster has not ended. Finish it with catamaran upgrade"
                             + " restart, or add --take-over");
@@ -149,13 +137,14 @@ public record Admission(
     /** The progress with which a rolling restart begins or goes on. */
     public JobProgress restart(Platform platform) throws StepFailedException, InterruptedException {
         refuseOtherDrivers();
-        if (resumed().isPresent()) {
-            if (!resumed().get().restarts()) {
+        Optional<JobProgress> resumed = resumed(JobProgress::restarts);
+        if (resumed.isPresent()) {
+            if (!resumed.get().restarts()) {
                 throw new StepFailedException(
                         "an upgrade of this cluster has not ended. Finish it or roll it back"
                                 + " first");
             }
-            return resumed().get();
+            return resumed.get();
         }
         if (observer.file().way() == Way.SINGLE) {
             throw new StepFailedException(
@@ -218,17 +207,19 @@ public record Admission(
             throws StepFailedException {
         refuseOtherDrivers();
         refuseUnfinishedRestart();
-        Optional<JobProgress> resumed = resumed();
+        Optional<JobProgress> resumed = resumed(job -> !job.restarts());
         if (resumed.isPresent() && resumed.get().rollback()) {
             return resumed.get();
         }
         ClusterState cluster = observer.state();
-        Optional<String> replacing = unfinished.flatMap(job -> job.progress().mark(Mark.NODE));
+        Optional<String> replacing = knownJob().flatMap(job -> job.mark(Mark.NODE));
         if (observer.file().way() != Way.STAGED) {
             return swapBack(cluster, replacing, targetRelease);
         }
         refuse("the rollback cannot begin", Planner.rollbackObstacles(cluster, replacing));
-        if (unfinished.isEmpty() && !takeOver && cluster.running(Software.CATAMARAN).isEmpty()) {
+        if (unfinished.isEmpty()
+                && takeOver.isEmpty()
+                && cluster.running(Software.CATAMARAN).isEmpty()) {
             throw new StepFailedException("every node runs Nacos 1.x already");
         }
         List<Step> steps = Planner.rollback(cluster, observer.file());
@@ -245,7 +236,12 @@ public record Admission(
             Optional<String> replacing,
             Supplier<Optional<String>> targetRelease)
             throws StepFailedException {
-        Optional<JobProgress> job = unfinished.map(Unfinished::progress);
+        Optional<JobProgress> job = knownJob();
+        if (hasReplacedNothing(cluster, job)) {
+            // this rollback only releases what the job holds
+            String release = cluster.nodes().get(0).version();
+            return turnedBack(List.of(new Step(Step.Kind.PREFLIGHT, 0, release, release)));
+        }
         List<Step> steps;
         Optional<String> first;
         if (observer.file().way() == Way.SINGLE) {
@@ -271,6 +267,7 @@ public record Admission(
         } else {
             steps =
                     job.flatMap(JobProgress::current)
+                            .or(() -> takeOver.flatMap(any -> rollBetween(cluster)))
                             .map(step -> SwapPlanner.rollback(cluster, step, replacing))
                             .orElse(List.of());
             if (steps.isEmpty()) {
@@ -294,7 +291,7 @@ public record Admission(
             }
             // a server that the job has not yet reopened lacks the operators' edits, so the
             // baseline from before its start stays
-            if (!takeOver
+            if (takeOver.isEmpty()
                     && upgrade.has(Mark.BASELINE)
                     && !upgrade.has(Mark.OUTAGE)
                     && cluster.nodes().get(0).runsAtLeast(upgrade.target())) {
@@ -305,22 +302,66 @@ public record Admission(
     }
 
     private JobProgress turnedBack(List<Step> steps) {
-        return resumed()
+        return resumed(job -> !job.restarts())
                 .map(progress -> progress.turnedBack(steps))
                 .orElseGet(() -> JobProgress.of(true, steps, paused()));
     }
 
-    private Optional<JobProgress> resumed() {
-        return unfinished.filter(job -> !takeOver).map(Unfinished::progress);
+    private boolean hasReplacedNothing(ClusterState cluster, Optional<JobProgress> job) {
+        return runsOneRelease(cluster)
+                && job.map(
+                                known ->
+                                        observer.file().way() == Way.ROLLING
+                                                && known.earlier()
+                                                        .equals(cluster.nodes().get(0).version()))
+                        .orElseGet(() -> takeOver.isPresent() && !observer.locks().isEmpty());
     }
 
-    /** Checks that an abandoned job has turned off are turned on by its successor. */
+    private static boolean runsOneRelease(ClusterState cluster) {
+        return cluster.nodes().stream()
+                        .map(NodeState::release)
+                        .distinct()
+                        .toList()
+                        .equals(List.of(cluster.oldestRelease()))
+                && cluster.oldestRelease().isPresent();
+    }
+
+    /** The step that has left two releases in a cluster, for a job that has shared no progress. */
+    private static Optional<Step> rollBetween(ClusterState cluster) {
+        return cluster.oldestRelease()
+                .flatMap(
+                        oldest ->
+                                cluster.nodes().stream()
+                                        .flatMap(node -> node.release().stream())
+                                        .filter(release -> release.compareTo(oldest) > 0)
+                                        .findFirst()
+                                        .map(
+                                                later ->
+                                                        new Step(
+                                                                Step.Kind.ROLL,
+                                                                1,
+                                                                oldest.text(),
+                                                                later.text())));
+    }
+
+    /** The job that this run continues: its own, or an inherited one of the right kind. */
+    private Optional<JobProgress> resumed(Predicate<JobProgress> fits) {
+        return takeOver.isEmpty()
+                ? unfinished.map(Unfinished::progress)
+                : takeOver.get().job().filter(fits).map(job -> job.withHolds(paused()));
+    }
+
+    private Optional<JobProgress> knownJob() {
+        return takeOver.flatMap(Inheritance::job).or(() -> unfinished.map(Unfinished::progress));
+    }
+
+    /** The holds that a new job must release for its predecessor. */
     private List<String> paused() {
-        return unfinished.map(job -> job.progress().paused()).orElse(List.of());
+        return takeOver.map(Inheritance::holds).orElse(List.of());
     }
 
     private void refuseOtherDrivers() throws StepFailedException {
-        if (!takeOver) {
+        if (takeOver.isEmpty()) {
             refuse(
                     "another driver has locked this cluster",
                     observer.otherDrivers(unfinished.map(Unfinished::id).orElse("")));

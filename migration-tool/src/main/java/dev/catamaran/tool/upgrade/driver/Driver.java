@@ -5,7 +5,8 @@ import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.registry.reconcile.Difference;
 import dev.catamaran.tool.live.admin.OrderResult;
 import dev.catamaran.tool.live.nacos.replay.PublicRoutes;
-import dev.catamaran.tool.upgrade.ClientFence;
+import dev.catamaran.tool.upgrade.ClientBarrier;
+import dev.catamaran.tool.upgrade.ClusterClient;
 import dev.catamaran.tool.upgrade.JobProgress;
 import dev.catamaran.tool.upgrade.JobProgress.StepResult;
 import dev.catamaran.tool.upgrade.JobStore;
@@ -32,12 +33,12 @@ import dev.catamaran.tool.upgrade.plan.Inventory;
 import dev.catamaran.tool.upgrade.plan.Planner;
 import dev.catamaran.tool.upgrade.plan.Step;
 import dev.catamaran.tool.upgrade.restart.DoubleWrite;
+import dev.catamaran.tool.upgrade.restart.Hold;
+import dev.catamaran.tool.upgrade.restart.Holds;
+import dev.catamaran.tool.upgrade.restart.Means;
 import dev.catamaran.tool.upgrade.restart.Outage;
 import dev.catamaran.tool.upgrade.restart.RaftSnapshots;
-import dev.catamaran.tool.upgrade.restart.RestartRunner;
 import dev.catamaran.tool.upgrade.restart.RestartStep;
-import dev.catamaran.tool.upgrade.settings.ConfigReloaders;
-import dev.catamaran.tool.upgrade.settings.TemporarySettings;
 import dev.catamaran.tool.upgrade.watch.Event;
 import java.io.IOException;
 import java.time.Duration;
@@ -113,15 +114,17 @@ public final class Driver {
     private final Watcher watcher;
     private final PhaseChange phases;
     private final Timeline timeline;
-    private final ClientFence fence;
-    private final RestartRunner runner;
+    private final Means means;
+    private final Holds holds;
     private final RestartStep restarts;
-    private final TemporarySettings settings;
-    private final ConfigReloaders reloaders;
+    private final Companion companion;
+    private boolean mustTakeLock;
     private AllowedMissing allowedMissing;
 
     public Driver(
             Observer unwatched,
+            ClusterClient cluster,
+            Holds holds,
             Platform platform,
             JobStore store,
             JobProgress progress,
@@ -129,29 +132,28 @@ public final class Driver {
         this.timeline = new Timeline(unwatched, store);
         StepAlarm alarm = new StepAlarm(platform, timeline);
         this.observer = unwatched.with(alarm);
-        this.fence = new ClientFence(observer, platform.inspector().traffic());
-        this.watcher = new Watcher(timeline, alarm, fence);
+        ClientBarrier barrier = new ClientBarrier(observer, platform.inspector().traffic());
+        this.watcher = new Watcher(timeline, cluster, alarm, barrier);
         this.file = observer.file();
         this.options = options;
-        this.job = new RunningJob(observer, platform, store, progress);
-        this.canaries = new Canaries(observer, store.id(), options.host());
+        this.job = new RunningJob(observer, cluster, platform, store, progress);
+        this.canaries = new Canaries(observer, cluster, store.id(), options.host());
         this.gate = new Gate(observer, job, canaries, timeline, options.accepted());
-        this.settings =
-                new TemporarySettings(platform.inspector().settingsControl(), job, observer.log());
-        this.reloaders =
-                new ConfigReloaders(
-                        platform.inspector().settingsControl(), file.contextPath(), observer::warn);
-        this.runner = new RestartRunner(observer, job, gate, watcher, fence, settings);
-        this.restarts = new RestartStep(observer, job, gate, watcher, runner);
+        this.means = Means.of(observer, job, gate, watcher, barrier);
+        this.holds = holds;
+        this.restarts = new RestartStep(means);
+        this.companion = new Companion(observer, job, watcher);
+        this.mustTakeLock = options.takeOver();
         this.phases =
                 new PhaseChange(
                         observer,
+                        job,
                         options.operator(),
                         (progress.rollback() ? "rollback" : "upgrade") + " job " + store.id());
         this.allowedMissing = options.acceptMissing() ? AllowedMissing.ALL : file.allowedMissing();
     }
 
-    /** Runs until the job ends or stops; however it stops, paused checks are restored. */
+    /** Runs until the job ends or stops; however it stops, its holds are released. */
     public Result run() {
         Result result = runSteps();
         if (result.outcome() != Outcome.FAILED && result.outcome() != Outcome.UNDONE) {
@@ -172,10 +174,9 @@ public final class Driver {
                         Event.Kind.RESUMED,
                         "a new run resumed the job; between runs the cluster is not watched");
             }
-            if (options.takeOver()) {
-                canaries.takeOver();
-            }
-            runner.recover();
+            job.share();
+            takeLock();
+            holds.release(means, Hold.Occasion.RESUME);
             Optional<String> undoing = job.mark(Mark.UNDOING);
             if (undoing.isPresent()) {
                 watcher.watch(job.step());
@@ -185,15 +186,11 @@ public final class Driver {
                 gate.edits().restoreReported();
             }
             Outcome outcome = takeSteps();
-            watcher.close();
-            runner.release();
-            adjustReloaders();
-            if (outcome == Outcome.UPGRADED) {
-                settings.removeWarmup(file.addresses());
-            }
-            canaries.remove();
+            endRun();
             if (job.progress().current().isEmpty()) {
+                takeLock();
                 canaries.unlock();
+                job.share();
             }
             return new Result(outcome, "", job.progress());
         } catch (StepFailedException e) {
@@ -213,6 +210,16 @@ public final class Driver {
         } finally {
             watcher.close();
         }
+    }
+
+    private void takeLock() throws StepFailedException, InterruptedException {
+        mustTakeLock = mustTakeLock && !canaries.takeOver();
+    }
+
+    private void endRun() throws StepFailedException, InterruptedException {
+        watcher.close();
+        holds.release(means, Hold.Occasion.CALM);
+        canaries.remove();
     }
 
     private boolean undoesHarm() {
@@ -252,7 +259,8 @@ public final class Driver {
         try {
             watcher.alarm().disarm();
             job.set(Mark.UNDOING, cause);
-            runner.drain().finish();
+            job.share();
+            means.drain().finish();
             String undone;
             try {
                 undone = takeBack(job.step());
@@ -265,10 +273,8 @@ public final class Driver {
             StepResult failure = result(job.step(), cause + Outage.describe(job));
             // the step will begin anew, with another baseline
             job.update(progress -> progress.withFailure(failure).withMarks(Map::clear));
-            watcher.close();
-            runner.release();
-            adjustReloaders();
-            canaries.remove();
+            job.share();
+            endRun();
             return new Result(Outcome.UNDONE, cause + "\n" + undone, job.progress());
         } catch (StepFailedException | IOException e) {
             return stop(
@@ -299,7 +305,11 @@ public final class Driver {
             Step step = steps.get(i);
             String position = "[%d/%d] ".formatted(i + 1, steps.size());
             observer.log().accept(position + step.name() + ": " + step.title());
-            canaries.requireNoOtherDriver();
+            takeLock();
+            // the cluster may take no write until the inherited restart has ended
+            if (!mustTakeLock || !isInRestart()) {
+                canaries.requireNoOtherDriver();
+            }
             watcher.watch(step);
             if (undoesHarm()) {
                 watcher.alarm().arm();
@@ -313,12 +323,9 @@ public final class Driver {
                 return Outcome.UNCONFIRMED;
             }
             job.markTime(Mark.BEGAN);
-            restartEndedCompanion(step);
+            companion.restartIfEnded(step);
             if (step.kind() != Step.Kind.PREFLIGHT) {
-                protectEdits();
-            }
-            if (step.crossesTo3x() && file.way() == Way.ROLLING) {
-                reloaders.keepRunning(observer.state());
+                protect(step);
             }
             if (step.kind() == Step.Kind.FINALIZED && !mayFinalize(step)) {
                 job.clear(Mark.BEGAN);
@@ -334,12 +341,6 @@ public final class Driver {
                     job.progress().rollback() && i == steps.size() - 1
                             ? file.addresses()
                             : job.mark(Mark.NODE).stream().toList());
-            if (i == steps.size() - 1 && job.progress().rollback()) {
-                // a killed run may have fenced a server that it never stopped
-                for (String node : file.addresses()) {
-                    fence.open(node);
-                }
-            }
             if (i == steps.size() - 1 && !job.progress().restarts()) {
                 job.once(CommandName.HAND_BACK, file.addresses().get(0));
             }
@@ -347,6 +348,9 @@ public final class Driver {
                 job.requireSameAfterReboot();
             }
             job.update(progress -> progress.withDone(result));
+            if (job.progress().current().isPresent()) {
+                job.share();
+            }
             long seconds = (result.endedMs() - result.beganMs()) / 1000;
             observer.say("done in %d s: %s".formatted(seconds, result.summary()));
             allowedMissing = file.allowedMissing();
@@ -399,7 +403,7 @@ public final class Driver {
             }
             case COMPANION -> {
                 begin(step);
-                startCompanion();
+                companion.start();
             }
             case PROVE -> {
                 begin(step);
@@ -434,13 +438,13 @@ public final class Driver {
             case STOP_COMPANION -> {
                 gate.awaitReady(step);
                 gate.takeBaseline();
-                stopCompanion();
+                companion.stop();
             }
             case COMPARE -> {
                 begin(step);
                 String compared = gate.pass(step, allowedMissing) + "; " + changesSinceBackup();
                 if (file.addresses().size() > 1) {
-                    RaftSnapshots.takeAtEveryServer(observer);
+                    RaftSnapshots.takeAtEveryServer(observer, job);
                 }
                 return compared;
             }
@@ -451,7 +455,7 @@ public final class Driver {
             }
             case REBALANCE -> {
                 begin(step);
-                String moved = runner.drain().rebalance();
+                String moved = means.drain().rebalance();
                 return gate.pass(step, allowedMissing) + moved;
             }
 
@@ -491,66 +495,33 @@ public final class Driver {
             job.onceAtEveryNode(CommandName.CHECK_NODE);
         }
         begin(step);
-        canaries.lock();
+        // what an earlier job has left must not pass for the normal state
+        holds.release(means, Hold.Occasion.CALM);
+        canaries.lock(holds.before(observer, job.inspector()));
         gate.fingerprint().take();
         gate.edits().track();
-        protectEdits();
+        protect(step);
     }
 
-    private void protectEdits() throws IOException, InterruptedException {
-        if (file.way() == Way.ROLLING) {
-            settings.raiseExpiryTimes(observer.state(), job.progress().target());
+    private boolean isInRestart() {
+        return job.has(Mark.NODE) || job.progress().rollback();
+    }
+
+    /** Prepares for a step that may affect applications. */
+    private void protect(Step step) throws IOException, StepFailedException, InterruptedException {
+        if (!isInRestart() && job.store().read(Saved.FINGERPRINT).isEmpty()) {
+            // a job that has taken over compares with the cluster as it has found it
+            gate.awaitReady(step);
+            holds.release(means, Hold.Occasion.CALM);
+            gate.fingerprint().take();
         }
+        if (step.crossesTo3x()) {
+            canaries.removeEarlierConfigs();
+        }
+        holds.take(means);
         // the driver itself sets the edits again after a stop of all servers
         boolean mayStopAll = file.way() == Way.SINGLE || job.progress().rollback();
         watcher.edits().watch(mayStopAll ? Edits.NONE : job.store().baseline().edits());
-    }
-
-    /** Leaves the reloaders as the cluster needs them once this run has ended. */
-    private void adjustReloaders() throws InterruptedException {
-        if (file.way() == Way.ROLLING
-                && job.progress().steps().stream().anyMatch(Step::crossesTo3x)) {
-            reloaders.adjustTo(observer.state());
-        }
-    }
-
-    private void startCompanion() throws IOException, StepFailedException, InterruptedException {
-        String address = companion();
-        Observer.Check answers =
-                () -> observer.cluster().companionProblem(address).stream().toList();
-        job.start(CommandName.START_COMPANION, CommandName.STOP_COMPANION, address, answers);
-        watcher.alarm().follow(CommandName.START_COMPANION, address);
-        job.awaitStart(CommandName.START_COMPANION, address, answers);
-    }
-
-    /** On a host without units, a reboot leaves the companion down unless a member runs there. */
-    private void restartEndedCompanion(Step step)
-            throws IOException, StepFailedException, InterruptedException {
-        if (file.hosts().isPresent()
-                && file.companion().isPresent()
-                && step.needsCompanion()
-                && step.kind() != Step.Kind.COMPANION
-                && !job.progress().rollback()
-                && observer.cluster().companionProblem(companion()).isPresent()) {
-            job.forgetCommands(companion());
-            job.once(CommandName.START_COMPANION, companion());
-        }
-    }
-
-    private void stopCompanion() throws StepFailedException, InterruptedException {
-        String address = companion();
-        job.stopIfRunning(
-                CommandName.STOP_COMPANION,
-                address,
-                observer.cluster().companionProblem(address).isEmpty());
-    }
-
-    private String companion() throws StepFailedException {
-        if (file.companion().isEmpty()) {
-            throw new StepFailedException(
-                    "the job began with a companion, and the file now has none. Name it again");
-        }
-        return file.companion().get().address();
     }
 
     /** Passes the gate every minute, each time against the instances of the minute before. */
@@ -589,10 +560,14 @@ public final class Driver {
 
     private String changesSinceBackup()
             throws IOException, StepFailedException, InterruptedException {
-        RegistryTable before = job.store().export();
+        Optional<RegistryTable> before = job.store().export();
+        if (before.isEmpty()) {
+            return "the backup is in the folder of the job that this one took over, and was not"
+                    + " compared";
+        }
         Inventory now = observer.inventory(file.addresses().get(0));
         List<Difference> changes =
-                Agreement.differences(before, now.records(), now.hidesEmptyClusters());
+                Agreement.differences(before.get(), now.records(), now.hidesEmptyClusters());
         String named =
                 changes.stream()
                         .filter(change -> change.kind() != Difference.Kind.ADDED)
@@ -628,7 +603,8 @@ public final class Driver {
         boolean interrupted = Thread.interrupted() || outcome == Outcome.INTERRUPTED;
         watcher.close();
         for (String problem :
-                interrupted ? runner.releaseAfterInterrupt() : runner.releaseAfterFailure()) {
+                holds.tryRelease(
+                        means, interrupted ? Hold.Occasion.INTERRUPT : Hold.Occasion.FAILURE)) {
             message += "\n" + problem;
         }
         interrupted |= Thread.interrupted();
@@ -654,7 +630,8 @@ public final class Driver {
                 canaries.remove();
                 try {
                     canaries.unlock();
-                } catch (StepFailedException | InterruptedException e) {
+                    job.inspector().saveProgress(Optional.empty());
+                } catch (IOException | StepFailedException | InterruptedException e) {
                     message += "\nThe lock may remain, so the next job may need --take-over";
                 }
             }

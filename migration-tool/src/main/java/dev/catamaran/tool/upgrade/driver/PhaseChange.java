@@ -4,6 +4,7 @@ import dev.catamaran.judgement.Phase;
 import dev.catamaran.tool.live.admin.Order;
 import dev.catamaran.tool.live.admin.OrderResult;
 import dev.catamaran.tool.upgrade.Observer;
+import dev.catamaran.tool.upgrade.RunningJob;
 import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
 import dev.catamaran.tool.upgrade.plan.Software;
@@ -13,7 +14,7 @@ import java.util.List;
 import java.util.Set;
 
 /** Orders a phase until the members are there. Most refusals pass by themselves within seconds. */
-record PhaseChange(Observer observer, String operator, String reason) {
+record PhaseChange(Observer observer, RunningJob job, String operator, String reason) {
 
     /**
      * Moves the cluster.
@@ -35,7 +36,7 @@ record PhaseChange(Observer observer, String operator, String reason) {
                     if (behind.isEmpty() || underWay) {
                         return behind;
                     }
-                    OrderResult result = observer.cluster().order(member, order(to));
+                    OrderResult result = job.cluster().order(member, order(to));
                     return result.accepted() ? behind : refusal(result);
                 });
     }
@@ -47,8 +48,7 @@ record PhaseChange(Observer observer, String operator, String reason) {
                 "the cluster to be fit for FINALIZED",
                 () -> {
                     String member = anyMember(observer.state());
-                    last.add(
-                            0, observer.cluster().order(member, order(Phase.FINALIZED).asDryRun()));
+                    last.add(0, job.cluster().order(member, order(Phase.FINALIZED).asDryRun()));
                     List<String> problems = new ArrayList<>(observer.cluster().preflight(member));
                     if (!last.get(0).accepted()) {
                         problems.addAll(refusal(last.get(0)));

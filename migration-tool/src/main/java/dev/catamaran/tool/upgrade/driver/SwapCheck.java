@@ -15,6 +15,7 @@ import dev.catamaran.tool.upgrade.plan.Inventory;
 import dev.catamaran.tool.upgrade.plan.Software;
 import dev.catamaran.tool.upgrade.plan.Stores;
 import dev.catamaran.tool.upgrade.plan.SwapPlanner;
+import dev.catamaran.tool.upgrade.restart.DefaultNamespace;
 import dev.catamaran.tool.upgrade.restart.DoubleWrite;
 import java.io.IOException;
 import java.time.Duration;
@@ -47,12 +48,11 @@ record SwapCheck(Observer observer, Duration limit, Set<String> accepted) {
         if (inventory.isEmpty() || known.releases().isEmpty()) {
             return CheckResult.of(findings);
         }
-        String target = known.target();
 
         List<CheckResult> read = new ArrayList<>(List.of(CheckResult.NOTHING));
         Observer.Check reading =
                 () -> {
-                    read.set(0, data(cluster, inventory.get(), target));
+                    read.set(0, data(cluster, inventory.get(), known));
                     return List.of();
                 };
         for (String failure : observer.poll("the servers' data", limit, reading)) {
@@ -64,8 +64,9 @@ record SwapCheck(Observer observer, Duration limit, Set<String> accepted) {
     }
 
     /** Whether the target can take over what the servers hold. */
-    private CheckResult data(ClusterState cluster, Inventory inventory, String target)
+    private CheckResult data(ClusterState cluster, Inventory inventory, CheckResult known)
             throws IOException, StepFailedException, InterruptedException {
+        String target = known.target();
         List<Finding> findings = new ArrayList<>();
         List<String> notes = new ArrayList<>();
         boolean on1x =
@@ -77,7 +78,8 @@ record SwapCheck(Observer observer, Duration limit, Set<String> accepted) {
         }
         if (NacosReleases.isNacos3(NacosReleases.version(target))
                 && cluster.running(Software.NACOS_3).isEmpty()) {
-            namespaces().ifPresent(findings::add);
+            DefaultNamespace.conflict(observer, known.extensions().database().isEmpty())
+                    .ifPresent(findings::add);
             notes.add(
                     CheckResult.CALLERS
                             + "The console moves to its own port, 8080 unless nacos.console.port is"
@@ -182,18 +184,6 @@ record SwapCheck(Observer observer, Duration limit, Set<String> accepted) {
                         .formatted(unfit.size(), Baseline.some(unfit));
         String remedy = "change or remove them at the running server";
         return new Finding("", "records-unfit", evidence, remedy).when(!unfit.isEmpty());
-    }
-
-    private Optional<Finding> namespaces() throws IOException {
-        List<String> conflicts =
-                observer.cluster().swaps().namespaceConflicts(observer.file().addresses().get(0));
-        String evidence =
-                "Nacos 3.x merges the default namespace with the one named public,"
-                        + " and does not start while these configs differ between them:"
-                        + " "
-                        + Baseline.some(conflicts);
-        String remedy = "delete one of each pair, or give both the same content";
-        return new Finding("", "namespace-conflict", evidence, remedy).when(!conflicts.isEmpty());
     }
 
     private static boolean hasHttpCheck(ServiceEntry entry) {

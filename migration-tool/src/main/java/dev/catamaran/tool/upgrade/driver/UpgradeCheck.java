@@ -22,6 +22,7 @@ import dev.catamaran.tool.upgrade.plan.Planner;
 import dev.catamaran.tool.upgrade.plan.SecondJob;
 import dev.catamaran.tool.upgrade.plan.Step;
 import dev.catamaran.tool.upgrade.restart.CatchUp;
+import dev.catamaran.tool.upgrade.restart.Holds;
 import dev.catamaran.tool.upgrade.settings.SettingsControl;
 import dev.catamaran.tool.upgrade.settings.TemporarySettings;
 import java.io.IOException;
@@ -98,6 +99,9 @@ public record UpgradeCheck(Observer observer, Platform platform) {
             result = result.and(store.end(result.stores())).withNotes(defaultPasswordNote());
         }
         PlatformInspector inspector = platform.inspector();
+        if (cluster.nodes().stream().anyMatch(node -> node.problems().isEmpty())) {
+            result = result.withNotes(Holds.OF_DRIVER.describe(observer, inspector));
+        }
         if (observer.file().way() != Way.SINGLE || observer.file().packetFilter()) {
             result = result.withNotes(forCallers(inspector.traffic().describe()));
         }

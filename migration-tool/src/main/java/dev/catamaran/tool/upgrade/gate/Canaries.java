@@ -1,16 +1,19 @@
 package dev.catamaran.tool.upgrade.gate;
 
+import dev.catamaran.tool.model.UpgradeLock;
 import dev.catamaran.tool.upgrade.Canary;
+import dev.catamaran.tool.upgrade.ClusterClient;
 import dev.catamaran.tool.upgrade.Observer;
 import dev.catamaran.tool.upgrade.StepFailedException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The driver's own writes: canaries through every node, and the lock against a second driver. */
-public record Canaries(Observer observer, String jobId, String host) {
+public record Canaries(Observer observer, ClusterClient cluster, String jobId, String host) {
 
     /** After this a canary is written again; an ephemeral one has no heartbeat and lasts 15 s. */
     private static final Duration VISIBLE_WITHIN = Duration.ofSeconds(8);
@@ -18,14 +21,18 @@ public record Canaries(Observer observer, String jobId, String host) {
     /** Lets the write of a driver that began at the same moment arrive. */
     private static final Duration LOCK_DELAY = Duration.ofSeconds(2);
 
-    /** Marks the cluster as this job's. Nacos 1.x has no compare-and-set, so it reads back. */
-    public void lock() throws StepFailedException, InterruptedException {
-        String holder = holder();
+    /**
+     * Marks the cluster as this job's. Nacos 1.x has no compare-and-set, so it reads back.
+     *
+     * @param before see {@link UpgradeLock}
+     */
+    public void lock(Map<String, String> before) throws StepFailedException, InterruptedException {
+        String holder = value(before);
         observer.await(
                 "the cluster to take this job's lock",
                 () -> {
                     requireNoOtherDriver();
-                    observer.cluster().write(nodes().get(0), Canary.LOCK, holder);
+                    cluster.write(nodes().get(0), Canary.LOCK, holder);
                     observer.ticker().pause(LOCK_DELAY);
                     List<String> unseen = unseen(List.of(Canary.LOCK), holder);
                     if (!unseen.isEmpty()) {
@@ -35,21 +42,30 @@ public record Canaries(Observer observer, String jobId, String host) {
                 });
     }
 
-    /** Replaces another job's lock, which stops that job before its next step. */
-    public void takeOver() throws StepFailedException, InterruptedException {
-        observer.await(
-                "the other job's lock to be replaced",
+    /**
+     * Replaces another job's lock, which stops that job before its next step. Returns false while
+     * the cluster cannot be read or written, as when that job has stopped its last server.
+     */
+    public boolean takeOver() throws StepFailedException, InterruptedException {
+        Observer.Check replaced =
                 () -> {
-                    List<String> others = observer.otherDrivers(jobId);
-                    if (!others.isEmpty()) {
-                        atAnyNode(node -> observer.cluster().write(node, Canary.LOCK, holder()));
+                    for (UpgradeLock other : observer.locks()) {
+                        if (!other.isOf(jobId)) {
+                            atAnyNode(
+                                    node ->
+                                            cluster.write(
+                                                    node, Canary.LOCK, value(other.before())));
+                        }
                     }
-                    return others;
-                });
+                    return observer.otherDrivers(jobId);
+                };
+        return observer.poll("the other job's lock to be replaced", VISIBLE_WITHIN, replaced)
+                        .isEmpty()
+                && (!observer.locks().isEmpty() || observer.isSurelyUnlocked());
     }
 
-    private String holder() {
-        return jobId + " on " + host;
+    private String value(Map<String, String> before) {
+        return new UpgradeLock(jobId + " on " + host, before).text();
     }
 
     public void requireNoOtherDriver() throws StepFailedException {
@@ -67,7 +83,7 @@ public record Canaries(Observer observer, String jobId, String host) {
                 () -> {
                     String value = jobId + "-" + observer.nowMs();
                     for (Canary canary : all) {
-                        observer.cluster().write(nodes().get(canary.number() - 1), canary, value);
+                        cluster.write(nodes().get(canary.number() - 1), canary, value);
                     }
                     List<String> unseen =
                             observer.poll("canaries", VISIBLE_WITHIN, () -> unseen(all, value));
@@ -88,8 +104,7 @@ public record Canaries(Observer observer, String jobId, String host) {
     private void storeIfOnlySomeShow(Canary canary) {
         List<String> showing = nodes().stream().filter(node -> shows(node, canary)).toList();
         if (showing.size() < nodes().size()) {
-            showing.forEach(
-                    node -> isDone(node, at -> observer.cluster().storeService(at, canary)));
+            showing.forEach(node -> isDone(node, at -> cluster.storeService(at, canary)));
         }
     }
 
@@ -97,7 +112,7 @@ public record Canaries(Observer observer, String jobId, String host) {
         List<String> unseen = new ArrayList<>();
         for (Canary canary : canaries) {
             for (String node : nodes()) {
-                if (!observer.cluster().read(node, canary).equals(Optional.of(value))) {
+                if (!cluster.read(node, canary).equals(Optional.of(value))) {
                     unseen.add(
                             "%s does not show %s, which was written through %s"
                                     .formatted(
@@ -115,7 +130,7 @@ public record Canaries(Observer observer, String jobId, String host) {
         for (Canary canary : Canary.ofGate(observer.file())) {
             if (canary.kind() == Canary.Kind.PERSISTENT) {
                 for (String server : servers) {
-                    observer.cluster().write(server, canary, "owners");
+                    cluster.write(server, canary, "owners");
                 }
             }
         }
@@ -130,6 +145,14 @@ public record Canaries(Observer observer, String jobId, String host) {
                 observer.say("canaries remain in the group " + Canary.GROUP);
                 return;
             }
+        }
+        removeEarlierConfigs();
+    }
+
+    /** The configs of an earlier attempt could keep Nacos 3.x from starting. */
+    public void removeEarlierConfigs() {
+        if (observer.file().hasConfigs()) {
+            atAnyNode(cluster::removeEarlierConfigs);
         }
     }
 
@@ -149,13 +172,13 @@ public record Canaries(Observer observer, String jobId, String host) {
         List<String> showing = nodes().stream().filter(node -> shows(node, Canary.LOCK)).toList();
         showing.stream()
                 .findFirst()
-                .ifPresent(node -> isDone(node, at -> observer.cluster().remove(at, Canary.LOCK)));
+                .ifPresent(node -> isDone(node, at -> cluster.remove(at, Canary.LOCK)));
         return showing;
     }
 
     private boolean shows(String node, Canary canary) {
         try {
-            return observer.cluster().read(node, canary).isPresent();
+            return cluster.read(node, canary).isPresent();
         } catch (IOException down) {
             // it gets any change from the others when it is back
             return false;
@@ -163,7 +186,7 @@ public record Canaries(Observer observer, String jobId, String host) {
     }
 
     private boolean removeAtAnyNode(Canary canary) {
-        return atAnyNode(node -> observer.cluster().remove(node, canary));
+        return atAnyNode(node -> cluster.remove(node, canary));
     }
 
     private interface NodeCall {

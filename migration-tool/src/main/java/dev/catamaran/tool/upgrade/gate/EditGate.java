@@ -82,7 +82,7 @@ public record EditGate(Observer observer, RunningJob job, Set<String> accepted) 
                     "the saved edits to be in force",
                     () -> {
                         Inventory now = observer.cluster().inventory(node);
-                        observer.cluster()
+                        job.cluster()
                                 .restarts()
                                 .edit(node, reported.toRestoreAmong(now.instances()));
                         RecordChanges services =
@@ -92,7 +92,7 @@ public record EditGate(Observer observer, RunningJob job, Set<String> accepted) 
                                         List.of(),
                                         List.of());
                         if (services.size() > 0) {
-                            observer.cluster().swaps().write(node, services);
+                            job.cluster().swaps().write(node, services);
                         }
                         return reported.lostIn(List.of(now));
                     });
@@ -130,7 +130,7 @@ public record EditGate(Observer observer, RunningJob job, Set<String> accepted) 
                 Duration.ofSeconds(20),
                 () -> {
                     Inventory now = observer.cluster().inventory(node);
-                    observer.cluster().restarts().edit(node, before.toRestoreAt(now));
+                    job.cluster().restarts().edit(node, before.toRestoreAt(now));
                     Set<String> waiting = new HashSet<>(before.instances().keySet());
                     waiting.removeAll(Edits.of(List.of(now)).instances().keySet());
                     return List.copyOf(waiting);

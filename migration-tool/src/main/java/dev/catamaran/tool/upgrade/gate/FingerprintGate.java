@@ -26,7 +26,7 @@ public record FingerprintGate(Observer observer, RunningJob job, Set<String> acc
 
     /** Records how the cluster treats its clients, for every later gate. */
     public void take() throws StepFailedException, InterruptedException {
-        observer.perform(
+        job.perform(
                 "every node's fingerprint",
                 () -> {
                     List<Fingerprint> nodes = new ArrayList<>();
@@ -38,7 +38,7 @@ public record FingerprintGate(Observer observer, RunningJob job, Set<String> acc
     }
 
     private Fingerprint fingerprint(String address) throws IOException, InterruptedException {
-        return observer.cluster().fingerprint(address, observer.file().hasConfigs());
+        return job.cluster().fingerprint(address, observer.file().hasConfigs());
     }
 
     /** Gives the nodes 20 s from the time since which they are ready, and at least 10 s. */
@@ -68,7 +68,7 @@ public record FingerprintGate(Observer observer, RunningJob job, Set<String> acc
                                 && !ignored.contains(Fingerprint.HEALTH_CHECKS)
                                 && job.mark(Mark.NODE).equals(Optional.of(address))) {
                             // a Nacos 1.3 leader hands its paused switch to a new member for good
-                            observer.cluster().storeChecks(address, true);
+                            job.cluster().storeChecks(address, true);
                         }
                     }
                     return deviations;
@@ -87,7 +87,7 @@ public record FingerprintGate(Observer observer, RunningJob job, Set<String> acc
                         .isPresent()) {
             for (Map.Entry<String, String> one : inForce.entrySet()) {
                 observer.say("storing the switch " + one + ", which was in force before");
-                observer.cluster().swaps().storeSwitch(address, one.getKey(), one.getValue());
+                job.cluster().swaps().storeSwitch(address, one.getKey(), one.getValue());
             }
         }
     }

@@ -1,7 +1,8 @@
 package dev.catamaran.tool.upgrade.gate;
 
 import dev.catamaran.tool.upgrade.Canary;
-import dev.catamaran.tool.upgrade.ClientFence;
+import dev.catamaran.tool.upgrade.ClientBarrier;
+import dev.catamaran.tool.upgrade.ClusterClient;
 import dev.catamaran.tool.upgrade.Observer;
 import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.plan.Step;
@@ -38,8 +39,9 @@ public final class Watcher {
 
     private final Observer observer;
     private final Timeline timeline;
+    private final ClusterClient cluster;
     private final StepAlarm alarm;
-    private final ClientFence fence;
+    private final ClientBarrier barrier;
     private final ImpactMeter meter;
     private final EditMonitor edits;
 
@@ -54,12 +56,14 @@ public final class Watcher {
     private Verdict verdict = Verdict.HEALTHY;
     private @Nullable Runnable stop;
 
-    /** The driver's probes pass the fence, so they can meet failures that no client does. */
-    public Watcher(Timeline timeline, StepAlarm alarm, ClientFence fence) {
+    /** The driver's probes pass the barrier, so they can meet failures that no client does. */
+    public Watcher(
+            Timeline timeline, ClusterClient cluster, StepAlarm alarm, ClientBarrier barrier) {
         this.observer = timeline.observer();
         this.timeline = timeline;
+        this.cluster = cluster;
         this.alarm = alarm;
-        this.fence = fence;
+        this.barrier = barrier;
         this.meter = new ImpactMeter(timeline);
         this.edits = new EditMonitor(timeline);
     }
@@ -101,7 +105,7 @@ public final class Watcher {
     /** Completes the step's timeline, and says how long writes waited or failed, if any did. */
     public synchronized String endStep() {
         meter.recordReturns();
-        Duration delayed = fence.takeLongestWait();
+        Duration delayed = barrier.takeLongestWait();
         if (!delayed.isZero()) {
             // the gaps are counted between readings, and rounded down
             meter.noteNamingGap(delayed.plusMillis(500).minus(INTERVAL));
@@ -145,13 +149,13 @@ public final class Watcher {
             // taken first, so that a slow reading is judged by the step that it began in
             Expectation during = expected;
             long beganMs = observer.nowMs();
-            Set<String> fenced = new HashSet<>(fence.fencedNodes());
-            Reading reading = observer.cluster().observe(observer.addresses(), canaries());
-            fenced.addAll(fence.fencedNodes());
-            if (fence.hasDelayedWritesSince(beganMs)) {
+            Set<String> closed = new HashSet<>(barrier.closedNodes());
+            Reading reading = cluster.observe(observer.addresses(), canaries());
+            closed.addAll(barrier.closedNodes());
+            if (barrier.hasDelayedWritesSince(beganMs)) {
                 reading = reading.withoutFailedNamingWrites();
             }
-            judge(take(reading, fenced, during), reading, during);
+            judge(take(reading, closed, during), reading, during);
             listener.accept(reading);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -175,9 +179,9 @@ public final class Watcher {
                 .toList();
     }
 
-    private synchronized Verdict take(Reading reading, Set<String> fenced, Expectation during) {
+    private synchronized Verdict take(Reading reading, Set<String> closed, Expectation during) {
         long now = observer.nowMs();
-        meter.countAbsences(reading.without(fenced), during, now);
+        meter.countAbsences(reading.without(closed), during, now);
         edits.check(reading, during);
         Verdict earlier = verdict;
         verdict = earlier.after(reading, now, during);

@@ -86,6 +86,25 @@ public final class HostsPlatform implements ServerControl {
         RemoteHost.requireRights(ssh(), host.ssh(), host.user(), host.unit());
     }
 
+    /** One place, so that no copy can be older than another. */
+    @Override
+    public void saveProgress(Optional<String> json) throws IOException, InterruptedException {
+        at(file.addresses().get(0))
+                .call(List.of("save-progress"))
+                .run(
+                        context.programs(),
+                        out -> out.write(json.orElse("").getBytes(UTF_8)),
+                        QUESTION_LIMIT)
+                .outOrFail("");
+    }
+
+    @Override
+    public Optional<String> readProgress() throws IOException, InterruptedException {
+        Output output = at(file.addresses().get(0)).ask("read-progress");
+        return Optional.of(Facts.parse(output.outOrFail("")).text("progress"))
+                .filter(json -> !json.isEmpty());
+    }
+
     @Override
     public SettingsControl settingsControl() {
         return new HostSettings(this::at);
@@ -125,17 +144,6 @@ public final class HostsPlatform implements ServerControl {
             case NACOS2 -> "nacos2";
             case OLD, SAME -> "nacos-" + request.from();
             case NEW -> "nacos-" + request.to();
-        };
-    }
-
-    /** The scripts have a start and a stop for each kind. */
-    private static String kind(ServerRole server) {
-        return switch (server) {
-            case NACOS1, OLD -> "earlier";
-            case NACOS2, NEW -> "later";
-            case MEMBER -> "member";
-            case COMPANION -> "companion";
-            case SAME -> "same";
         };
     }
 
@@ -248,13 +256,13 @@ public final class HostsPlatform implements ServerControl {
     @Override
     public void stop(Request request, ServerRole server)
             throws StepFailedException, InterruptedException {
-        act(request, "stop-" + kind(server), name(request, server));
+        act(request, request.command().key(), name(request, server));
     }
 
     @Override
     public void start(Request request, ServerRole server, String variable)
             throws StepFailedException, InterruptedException {
-        act(request, "start-" + kind(server), name(request, server), variable);
+        act(request, request.command().key(), name(request, server), variable);
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.catamaran.tool.job.Journal;
 import dev.catamaran.tool.upgrade.platform.Resources;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -88,7 +89,12 @@ record DriverJob(PodTemplates templates) {
         allow(rules, Kind.CONFIG_MAP, "", own, List.of(names.servers()));
         List<String> secrets =
                 new ArrayList<>(
-                        List.of(names.servers(), names.nacos2(), names.companion(), names.trial()));
+                        List.of(
+                                names.servers(),
+                                names.nacos2(),
+                                names.companion(),
+                                names.trial(),
+                                names.saved()));
         secrets.add(names.settingsOf(templates.target().nacos2Image()));
         then.map(names::settingsOf).ifPresent(secrets::add);
         allow(rules, Kind.SECRET, "", "create patch delete", secrets);
@@ -158,6 +164,14 @@ record DriverJob(PodTemplates templates) {
                 templates.helperContainer(CONTAINER, templates.target().image(), command, "256Mi");
         mount(template, driver, Workspace.MOUNTED, "work", PodTemplates.claimVolume(name()));
         mount(template, driver, INPUT, "input", PodTemplates.secretVolume(name()));
+        // the Role may read no Secret
+        Map<String, ?> copy = Map.of("secretName", templates.names().saved(), "optional", true);
+        mount(
+                template,
+                driver,
+                Workspace.MOUNTED + Workspace.COPY,
+                "saved",
+                Map.of("secret", copy));
         PodTemplates.setVariable(driver, "CATAMARAN_JAVA_OPTS", PodTemplates.SHORT_DNS_CACHE);
         PodTemplates.setVariable(
                 driver, "CATAMARAN_LEASE_SECONDS", Long.toString(Journal.LEASE_MS / 1000 + 1));

@@ -132,6 +132,23 @@ public final class KubernetesPlatform implements ServerControl {
     }
 
     @Override
+    public void saveProgress(Optional<String> json) throws IOException, InterruptedException {
+        workspace.saved().saveProgress(json);
+        String name = new ObjectNames(target.workload()).saved();
+        if (json.isPresent()) {
+            api().apply(Kind.SECRET, Json.secret(name, workspace.savedTexts()));
+        } else {
+            api().delete(Kind.SECRET, name);
+        }
+    }
+
+    @Override
+    public Optional<String> readProgress() throws IOException {
+        workspace.restoreIfLost();
+        return workspace.saved().readProgress();
+    }
+
+    @Override
     public SettingsControl settingsControl() {
         return ScriptedSettings.inContainers(networks::shell);
     }

@@ -11,6 +11,13 @@ record ObjectNames(String statefulSet) {
         return statefulSet + "-upgrade";
     }
 
+    /**
+     * The Secret with a copy of the saved files, which outlasts a lost claim until the job ends.
+     */
+    String saved() {
+        return statefulSet + "-upgrade-saved";
+    }
+
     /** The ConfigMap that says which server each pod runs, and the Secret with their settings. */
     String servers() {
         return statefulSet + "-upgrade-servers";

@@ -145,6 +145,10 @@ final class PodNetworks implements PacketFilter.Nodes {
                         renewing, "", Json.text(pod.get().json(), "/status/hostIP")));
     }
 
+    boolean hasContainer(String address) throws IOException, InterruptedException {
+        return runningPod(address).flatMap(PodNetworks::runningContainer).isPresent();
+    }
+
     private static Optional<String> runningContainer(Pod pod) {
         return Json.list(pod.json(), "/status/ephemeralContainerStatuses").stream()
                 .filter(status -> status.path("state").has("running"))

@@ -36,11 +36,25 @@ final class PodTraffic implements TrafficControl {
     @Override
     public boolean restrict(String address, Access access)
             throws IOException, InterruptedException {
-        boolean opens = access == Access.EVERYONE;
         // a Service must never lead to a pod that refuses its clients
-        boolean leftServices = !opens && setServing(address, false);
-        boolean filtered = filter(address, access);
-        return (opens && setServing(address, true)) || leftServices || filtered;
+        if (access != Access.EVERYONE) {
+            boolean leftServices = setServing(address, false);
+            return filter(address, access) || leftServices;
+        }
+        boolean filtered = false;
+        try {
+            // a pod without the container has no rules, or only some that expire
+            filtered = networks.hasContainer(address) && filter(address, access);
+        } finally {
+            filtered |= setServing(address, true);
+        }
+        return filtered;
+    }
+
+    @Override
+    public boolean isRestricted(String address) throws IOException, InterruptedException {
+        return (file.way() != Way.SINGLE && services.selectsLabel())
+                || (networks.hasContainer(address) && filter.isRestricted(address));
     }
 
     /** A selector does not expire if the driver dies, and a single server has no substitute. */
@@ -75,6 +89,12 @@ final class PodTraffic implements TrafficControl {
 
     @Override
     public void delayWrites(Duration time) throws IOException, InterruptedException {
+        for (String address : file.addresses()) {
+            if (time.isZero() && !networks.hasContainer(address)) {
+                // the rules expire within seconds, sooner than a container would start
+                return;
+            }
+        }
         filter.delayWrites(time);
     }
 

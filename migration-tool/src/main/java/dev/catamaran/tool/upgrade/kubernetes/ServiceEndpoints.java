@@ -63,6 +63,11 @@ final class ServiceEndpoints {
         return !services.isEmpty();
     }
 
+    /** Whether a Service selects the label, as a killed run may have left it. */
+    boolean selectsLabel() throws IOException, InterruptedException {
+        return services().stream().anyMatch(one -> one.at("/spec/selector").has(LABEL));
+    }
+
     private void select(List<JsonNode> services, boolean byLabel)
             throws IOException, InterruptedException {
         for (JsonNode service : services) {

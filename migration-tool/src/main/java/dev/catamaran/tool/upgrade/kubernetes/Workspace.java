@@ -4,12 +4,14 @@ import dev.catamaran.tool.upgrade.container.ReleaseImages;
 import dev.catamaran.tool.upgrade.container.SavedFiles;
 import dev.catamaran.tool.upgrade.file.Kubernetes;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 
 /** The driver's claim: what was read before the first stop, the backups, and the final files. */
@@ -17,6 +19,9 @@ record Workspace(Path root) {
 
     /** Where the driver's pod mounts the claim. */
     static final String MOUNTED = "/catamaran-upgrade";
+
+    /** Appended to that path, where it mounts the Secret with a copy of the saved files. */
+    static final String COPY = "-saved";
 
     static final String JOBS = "jobs";
     static final String FINAL = "final";
@@ -83,8 +88,37 @@ record Workspace(Path root) {
         return Files.createDirectories(root.resolve(name));
     }
 
+    /** The texts of the saved files, by name. */
+    Map<String, String> savedTexts() throws IOException {
+        return texts(saved().folder());
+    }
+
+    /** Fills a claim that has replaced a lost one from the mounted copy. */
+    void restoreIfLost() throws IOException {
+        if (saved().readProgress().isEmpty()) {
+            for (Map.Entry<String, String> file : texts(Path.of(root + COPY)).entrySet()) {
+                saved().write(file.getKey(), file.getValue());
+            }
+        }
+    }
+
+    private static Map<String, String> texts(Path folder) throws IOException {
+        Map<String, String> texts = new TreeMap<>();
+        if (Files.isDirectory(folder)) {
+            try (DirectoryStream<Path> files =
+                    Files.newDirectoryStream(folder, Files::isRegularFile)) {
+                for (Path file : files) {
+                    texts.put(folder.relativize(file).toString(), Files.readString(file));
+                }
+            }
+        }
+        return texts;
+    }
+
     SavedFiles saved() {
         return new SavedFiles(
-                root.resolve("saved"), "Restore the driver's claim that the upgrade began with");
+                root.resolve("saved"),
+                "If the driver's PersistentVolumeClaim was lost, run catamaran upgrade with"
+                        + " --take-over");
     }
 }

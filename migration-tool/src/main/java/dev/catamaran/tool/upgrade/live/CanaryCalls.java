@@ -2,20 +2,31 @@ package dev.catamaran.tool.upgrade.live;
 
 import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.registry.records.ServiceKey;
+import dev.catamaran.tool.live.nacos.ConfigClient;
 import dev.catamaran.tool.live.nacos.Instances;
 import dev.catamaran.tool.live.nacos.LiveServer;
 import dev.catamaran.tool.live.nacos.ServedConfig;
 import dev.catamaran.tool.live.nacos.ServerKind;
+import dev.catamaran.tool.model.UpgradeLock;
+import dev.catamaran.tool.model.config.ConfigKey;
 import dev.catamaran.tool.upgrade.Canary;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 
 /** The calls for one canary at one server. */
 record CanaryCalls(LiveServer server, ServerKind kind, InstanceWriter writer, Canary canary) {
 
-    private static final String VALUE = "value";
+    private static final String VALUE = UpgradeLock.KEY;
+
+    /**
+     * Ends the name of each config that this process writes. Nacos 3.x stores a config twice, 2.x
+     * deletes only one of the rows, and 3.x does not start if that name is then published again.
+     */
+    static final String SUFFIX = "-" + UUID.randomUUID().toString().substring(0, 8);
 
     /** Servers probe a persistent instance, so it is on their own loopback's discard port. */
     private static final int PORT = 9;
@@ -60,6 +71,17 @@ record CanaryCalls(LiveServer server, ServerKind kind, InstanceWriter writer, Ca
         }
     }
 
+    /** Removes the configs of other processes, and any row that only Nacos 3.x has read. */
+    static void removeEarlierConfigs(ConfigClient configs) throws IOException {
+        for (String namespace : configs.isV3() ? List.of("") : List.of("", ConfigKey.PUBLIC)) {
+            for (ConfigKey key : configs.listGroup(namespace, Canary.GROUP)) {
+                if (!key.dataId().endsWith(SUFFIX) || !key.namespace().isEmpty()) {
+                    configs.delete(key);
+                }
+            }
+        }
+    }
+
     static ServiceKey service(Canary canary) {
         return ServiceKey.of(ServiceKey.DEFAULT_NAMESPACE, Canary.GROUP, canary.name());
     }
@@ -83,6 +105,6 @@ record CanaryCalls(LiveServer server, ServerKind kind, InstanceWriter writer, Ca
     }
 
     private ServedConfig config() {
-        return new ServedConfig(Canary.GROUP, canary.name(), kind);
+        return new ServedConfig(Canary.GROUP, canary.name() + SUFFIX, kind);
     }
 }

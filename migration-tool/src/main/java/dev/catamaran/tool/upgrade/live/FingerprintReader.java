@@ -121,6 +121,6 @@ record FingerprintReader(
     }
 
     private ServedConfig config(String dataId) {
-        return new ServedConfig(Canary.GROUP, dataId, kind);
+        return new ServedConfig(Canary.GROUP, dataId + CanaryCalls.SUFFIX, kind);
     }
 }

@@ -8,6 +8,7 @@ import dev.catamaran.tool.live.admin.AdminClient;
 import dev.catamaran.tool.live.admin.Order;
 import dev.catamaran.tool.live.admin.OrderResult;
 import dev.catamaran.tool.live.nacos.ClusterApi;
+import dev.catamaran.tool.live.nacos.ConfigClient;
 import dev.catamaran.tool.live.nacos.LiveServer;
 import dev.catamaran.tool.live.nacos.ServerApi;
 import dev.catamaran.tool.model.Member;
@@ -265,6 +266,15 @@ public final class HttpCluster implements ClusterClient, AutoCloseable {
     @Override
     public void remove(String address, Canary canary) throws IOException {
         reader(address).canary(canary).remove();
+    }
+
+    @Override
+    public void removeEarlierConfigs(String address) throws IOException {
+        run(
+                address,
+                node ->
+                        CanaryCalls.removeEarlierConfigs(
+                                new ConfigClient(node.server(), node.kind())));
     }
 
     @Override

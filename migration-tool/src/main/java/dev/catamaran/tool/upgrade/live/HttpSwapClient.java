@@ -107,23 +107,32 @@ record HttpSwapClient(Function<String, NodeReader> nodes) implements SwapClient 
     }
 
     @Override
-    public List<String> namespaceConflicts(String address) throws IOException {
+    public List<String> namespaceConflicts(String address, boolean synced) throws IOException {
         ConfigClient configs = new ConfigClient(server(address), Detection.of(server(address)));
         Map<ConfigKey, String> unnamed = configs.list("");
         List<DefaultNamespaceSync.Pair> pairs = new ArrayList<>();
+        List<String> orphans = new ArrayList<>();
         int equal = 0;
         for (Map.Entry<ConfigKey, String> named : configs.list(ConfigKey.PUBLIC).entrySet()) {
             ConfigKey key = named.getKey();
             ConfigKey twin = new ConfigKey("", key.group(), key.dataId());
             boolean differs = !named.getValue().equals(unnamed.get(twin));
-            if (unnamed.containsKey(twin) && (differs || equal++ < EQUAL_PAIRS_READ)) {
-                String name = key.group() + "/" + key.dataId();
+            String name = key.group() + "/" + key.dataId();
+            if (key.group().equals(Canary.GROUP)) {
+                // each run begins by removing those of earlier runs
+                continue;
+            }
+            if (!unnamed.containsKey(twin)) {
+                orphans.add(name);
+            } else if (differs || equal++ < EQUAL_PAIRS_READ) {
                 var ofTwin = configs.lastModified(twin);
                 var ofKey = configs.lastModified(key);
                 pairs.add(new DefaultNamespaceSync.Pair(name, differs, ofTwin, ofKey));
             }
         }
-        return DefaultNamespaceSync.conflicts(pairs);
+        return synced
+                ? DefaultNamespaceSync.conflicts(pairs)
+                : DefaultNamespaceSync.conflictsWithoutSync(pairs, orphans);
     }
 
     @Override

@@ -183,8 +183,14 @@ record JournalStore(
     }
 
     @Override
-    public RegistryTable export() throws IOException {
-        return ExportFile.read(folder.resolve(EXPORT)).records().effective();
+    public Optional<RegistryTable> export() throws IOException {
+        return records(folder.resolve(EXPORT));
+    }
+
+    private static Optional<RegistryTable> records(Path file) throws IOException {
+        return Files.notExists(file)
+                ? Optional.empty()
+                : Optional.of(ExportFile.read(file).records().effective());
     }
 
     @Override
@@ -195,8 +201,8 @@ record JournalStore(
     }
 
     @Override
-    public RegistryTable carried() throws IOException {
-        return ExportFile.read(CommandProcess.carriedFile(folder)).records().effective();
+    public Optional<RegistryTable> carried() throws IOException {
+        return records(CommandProcess.carriedFile(folder));
     }
 
     @Override

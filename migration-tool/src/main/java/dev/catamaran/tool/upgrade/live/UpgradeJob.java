@@ -7,14 +7,17 @@ import dev.catamaran.tool.job.JobState;
 import dev.catamaran.tool.job.Journal;
 import dev.catamaran.tool.job.LeaseKeeper;
 import dev.catamaran.tool.job.Worker;
+import dev.catamaran.tool.upgrade.ClusterClient;
 import dev.catamaran.tool.upgrade.JobProgress;
 import dev.catamaran.tool.upgrade.Observer;
 import dev.catamaran.tool.upgrade.Platform;
 import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.driver.Admission;
 import dev.catamaran.tool.upgrade.driver.Driver;
+import dev.catamaran.tool.upgrade.driver.Inheritance;
 import dev.catamaran.tool.upgrade.file.Hosts;
 import dev.catamaran.tool.upgrade.report.UpgradeReport;
+import dev.catamaran.tool.upgrade.restart.Holds;
 import dev.catamaran.tool.upgrade.watch.Event;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,7 +40,8 @@ import java.util.function.Function;
  * @param folders holds a folder for each job
  * @param version the tool's, for the export and the report
  */
-public record UpgradeJob(Observer observer, Path source, Path folders, String version) {
+public record UpgradeJob(
+        Observer observer, ClusterClient client, Path source, Path folders, String version) {
 
     public static final String VERB = "upgrade";
 
@@ -106,24 +110,54 @@ public record UpgradeJob(Observer observer, Path source, Path folders, String ve
         return String.join(",", new TreeSet<>(observer.file().addresses()));
     }
 
+    /** What a run with {@code --take-over} inherits. It changes no server. */
+    public Inheritance inheritance(
+            Optional<Job> unfinished, Platform platform, Set<String> accepted)
+            throws IOException, StepFailedException, InterruptedException {
+        return Inheritance.find(observer, platform.inspector(), known(unfinished), accepted);
+    }
+
+    private static Optional<Admission.Unfinished> known(Optional<Job> job) throws IOException {
+        return job.isEmpty()
+                ? Optional.empty()
+                : JournalStore.progress(job.get(), folder(job.get()))
+                        .map(progress -> new Admission.Unfinished(job.get().id(), progress));
+    }
+
+    /** Closes a job of which the cluster has no trace, as after a take-over on another machine. */
+    public boolean closeIfSuperseded(Journal journal, Job job, Platform platform)
+            throws IOException, StepFailedException, InterruptedException {
+        // the rollback of a single server takes no lock, and 0.5.0 shared no progress
+        boolean mayBeHidden =
+                observer.addresses().size() == 1
+                        && known(Optional.of(job))
+                                .filter(one -> one.progress().rollback())
+                                .isPresent();
+        if (mayBeHidden
+                || !observer.isSurelyUnlocked()
+                || platform.inspector().readProgress().isPresent()) {
+            return false;
+        }
+        claim(journal, job.id(), Optional.of(job))
+                .finish(JobState.DONE, "", "ended by another job");
+        observer.log().accept("closed job %s, which another job has ended".formatted(job.id()));
+        return true;
+    }
+
     /** What decides where a run begins. It changes no server. */
-    public Admission admission(Optional<Job> unfinished, boolean takeOver)
+    public Admission admission(Optional<Job> unfinished, Optional<Inheritance> takeOver)
             throws IOException, StepFailedException {
-        Optional<Admission.Unfinished> known = Optional.empty();
         if (unfinished.isPresent()) {
             String id = unfinished.get().id();
             String began = unfinished.get().arguments().getOrDefault(LAYOUT, Hosts.SEPARATE);
-            if (!takeOver && !began.equals(layout())) {
+            if (takeOver.isEmpty() && !began.equals(layout())) {
                 throw new StepFailedException(
                         "job %s has not ended, and began with another layout. Use the file that it began with, which has layout: %s"
                                 .formatted(id, began));
             }
-            known =
-                    JournalStore.progress(unfinished.get(), folder(unfinished.get()))
-                            .map(progress -> new Admission.Unfinished(id, progress));
         }
         observer.log().accept("checking the cluster");
-        return new Admission(observer, known, takeOver);
+        return new Admission(observer, known(unfinished), takeOver);
     }
 
     /**
@@ -156,7 +190,16 @@ public record UpgradeJob(Observer observer, Path source, Path folders, String ve
         Driver.Result result;
         try (LeaseKeeper lease = new LeaseKeeper(claim)) {
             lease.start();
-            result = new Driver(observer, platform, store, progress, options).run();
+            result =
+                    new Driver(
+                                    observer,
+                                    client,
+                                    Holds.OF_DRIVER,
+                                    platform,
+                                    store,
+                                    progress,
+                                    options)
+                            .run();
         }
         finish(claim, result);
         List<Event> events = store.timeline();

@@ -31,6 +31,9 @@ public record CheckResult(
     /** Begins a note about a lasting change to the deployment, such as a new volume. */
     public static final String DEPLOYMENT = "Deployment: ";
 
+    /** Begins a note on something that a job holds, or may have left. */
+    public static final String LEFTOVERS = "Leftovers: ";
+
     public static final CheckResult NOTHING = new CheckResult(List.of(), List.of());
 
     public CheckResult(List<Finding> findings, List<String> notes) {

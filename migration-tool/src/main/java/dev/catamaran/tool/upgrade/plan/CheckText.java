@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 public final class CheckText {
     /** The notes that have none of the other prefixes are routine. */
     private enum Group {
+        LEFTOVERS("What is paused or held:", CheckResult.LEFTOVERS),
         CALLERS("What applications will notice:", CheckResult.CALLERS),
         SECURITY("Security:", SecurityNotes.PREFIX),
         DEPLOYMENT("What changes in the deployment:", CheckResult.DEPLOYMENT),

@@ -14,6 +14,7 @@ import dev.catamaran.tool.upgrade.plan.Step;
 import dev.catamaran.tool.upgrade.process.CommandProcess;
 import dev.catamaran.tool.upgrade.process.ProcessRunner;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -186,7 +187,7 @@ public final class CommandTranslator implements Platform {
                             .flatMap(old -> old.properties().get("server.port"))
                             .orElse(Integer.toString(node.port()));
             options.add("--address=" + node.host() + ":" + port);
-            records = Optional.of(CommandProcess.carriedFile(context.job()));
+            records = Optional.of(CommandProcess.carriedFile(context.job())).filter(Files::exists);
         }
         control.changeData(request, change, options, records);
     }

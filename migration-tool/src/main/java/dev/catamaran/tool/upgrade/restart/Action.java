@@ -1,8 +1,10 @@
 package dev.catamaran.tool.upgrade.restart;
 
+import dev.catamaran.tool.upgrade.Mark;
 import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import java.io.IOException;
+import java.util.Set;
 import java.util.function.Function;
 
 /**
@@ -11,12 +13,18 @@ import java.util.function.Function;
  *
  * @param name its name in the logs, the report and the manual
  * @param lastStage a run that takes the restart up at a later stage skips this action
+ * @param reads the marks of earlier actions that it uses
+ * @param writes the marks that it sets or clears
  */
-record Action(String name, Stage lastStage, Body body) {
+record Action(String name, Stage lastStage, Set<Mark> reads, Set<Mark> writes, Body body) {
 
     /** What an action does. */
     interface Body {
         void run(Restart restart) throws IOException, StepFailedException, InterruptedException;
+    }
+
+    private Action(String name, Stage lastStage, Body body) {
+        this(name, lastStage, Set.of(), Set.of(), body);
     }
 
     /** An action that needs the server that leaves. */
@@ -24,11 +32,13 @@ record Action(String name, Stage lastStage, Body body) {
         return new Action(name, Stage.SERVING, body);
     }
 
-    static Action untilStopped(String name, Body body) {
+    /** A resumed run skips it if the driver has begun to stop the server that leaves. */
+    static Action unlessStopped(String name, Body body) {
         return new Action(name, Stage.DOWN, body);
     }
 
-    static Action untilStarted(String name, Body body) {
+    /** A resumed run skips it if the next server answers. */
+    static Action unlessStarted(String name, Body body) {
         return new Action(name, Stage.STOPPED, body);
     }
 
@@ -39,6 +49,14 @@ record Action(String name, Stage lastStage, Body body) {
     /** Runs a command of the platform or a hook, unless this step has run it to its end. */
     static Action command(CommandName command, Stage lastStage) {
         return new Action(command.key(), lastStage, restart -> restart.once(command));
+    }
+
+    Action reading(Mark... marks) {
+        return new Action(name, lastStage, Set.of(marks), writes, body);
+    }
+
+    Action writing(Mark... marks) {
+        return new Action(name, lastStage, reads, Set.of(marks), body);
     }
 
     /**
@@ -54,6 +72,6 @@ record Action(String name, Stage lastStage, Body body) {
                         restart.warn(consequence.apply(restart) + ": " + failed.getMessage());
                     }
                 };
-        return new Action("try-" + name, lastStage, tolerant);
+        return new Action("try-" + name, lastStage, reads, writes, tolerant);
     }
 }

@@ -5,9 +5,9 @@ import dev.catamaran.registry.reconcile.Difference;
 import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.tool.model.config.ConfigKey;
-import dev.catamaran.tool.upgrade.JobStore;
 import dev.catamaran.tool.upgrade.Observer;
 import dev.catamaran.tool.upgrade.RestartClient;
+import dev.catamaran.tool.upgrade.RunningJob;
 import dev.catamaran.tool.upgrade.Saved;
 import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.gate.Gate;
@@ -27,14 +27,14 @@ import java.util.stream.Stream;
  * long before that: it loads configs and instances early in its start, and hears of no change until
  * its peers have reconnected.
  */
-public record CatchUp(Observer observer, Gate gate, JobStore store, String node) {
+public record CatchUp(Observer observer, Gate gate, RunningJob job, String node) {
 
     /** Peers repeat a missed notice of a config change at most 50 s apart. */
     private static final Duration CONFIG_NOTICES = Duration.ofSeconds(55);
 
     /** A reload does not remove the configs that are deleted during a start. */
     static final Action NOTE_CONFIGS =
-            Action.untilStopped("note-configs", restart -> of(restart).noteConfigs());
+            Action.unlessStopped("note-configs", restart -> of(restart).noteConfigs());
 
     static final Action AWAIT = Action.always("catch-up", restart -> of(restart).await());
 
@@ -43,12 +43,11 @@ public record CatchUp(Observer observer, Gate gate, JobStore store, String node)
                     "refresh-lists", restart -> refreshLists(restart.observer(), restart.node()));
 
     private static CatchUp of(Restart restart) {
-        return new CatchUp(
-                restart.observer(), restart.gate(), restart.job().store(), restart.node());
+        return new CatchUp(restart.observer(), restart.gate(), restart.job(), restart.node());
     }
 
     private RestartClient client() {
-        return observer.cluster().restarts();
+        return job.cluster().restarts();
     }
 
     private String peer() {
@@ -64,14 +63,14 @@ public record CatchUp(Observer observer, Gate gate, JobStore store, String node)
                     "the configs cannot be listed, so %s may serve deleted ones for its first minute: %s"
                             .formatted(node, e.getMessage()));
         }
-        store.save(Saved.CONFIGS, configs.toArray(ConfigKey[]::new));
+        job.store().save(Saved.CONFIGS, configs.toArray(ConfigKey[]::new));
     }
 
     private void await() throws IOException, StepFailedException, InterruptedException {
         // from here on every change reaches the server, so what is equal once stays equal
         gate.canaries().check();
         if (observer.file().hasConfigs()) {
-            awaitConfigs(store.read(Saved.CONFIGS).map(List::of).orElse(List.of()));
+            awaitConfigs(job.store().read(Saved.CONFIGS).map(List::of).orElse(List.of()));
         }
         refreshLists(observer, node);
         Inventory expected = observer.inventory(peer());
@@ -132,7 +131,7 @@ public record CatchUp(Observer observer, Gate gate, JobStore store, String node)
         Observer.Check current =
                 () -> {
                     if (suspects.isEmpty()) {
-                        observer.cluster().swaps().reloadConfigs(node);
+                        job.cluster().swaps().reloadConfigs(node);
                         suspects.putAll(client().storedConfigs(node));
                         earlier.forEach(key -> suspects.putIfAbsent(key, ""));
                     }

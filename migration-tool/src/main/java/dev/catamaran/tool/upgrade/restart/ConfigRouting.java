@@ -26,9 +26,9 @@ final class ConfigRouting {
                             (restart, member) ->
                                     restart.cluster().routeConfigWrites(member, false)));
 
-    /** The fence admits members, which would relay their clients' config reads through it. */
+    /** The barrier admits members, which would relay their clients' config reads through it. */
     static final Action AVOID_UPSTREAM =
-            Action.untilStarted(
+            Action.unlessStarted(
                     "avoid-upstream",
                     atEveryMember(
                             (restart, member) ->
@@ -72,14 +72,15 @@ final class ConfigRouting {
                             call.make(restart, member);
                         }
                     };
-            restart.observer().perform("the members to change their config upstream", calls);
+            restart.job().perform("the members to change their config upstream", calls);
         };
     }
 
     private static void reloadCompanion(Restart restart) {
         Observer observer = restart.observer();
         try {
-            observer.cluster()
+            restart.job()
+                    .cluster()
                     .swaps()
                     .reloadConfigs(observer.file().companion().orElseThrow().address());
         } catch (IOException e) {

@@ -55,22 +55,23 @@ public final class ConnectionDrain {
 
     static final Action MOVE_CLIENTS =
             Action.whileServing(
-                    "move-clients",
-                    restart -> {
-                        restart.job().clear(Mark.DRAINED);
-                        if (restart.drain()
-                                .begin(all -> ClientMove.draining(restart.node(), all))) {
-                            restart.drain().finish();
-                            restart.job().set(Mark.DRAINED);
-                        }
-                    });
+                            "move-clients",
+                            restart -> {
+                                restart.job().clear(Mark.DRAINED);
+                                if (restart.drain()
+                                        .begin(all -> ClientMove.draining(restart.node(), all))) {
+                                    restart.drain().finish();
+                                    restart.job().set(Mark.DRAINED);
+                                }
+                            })
+                    .writing(Mark.DRAINED);
 
     static final Action TRY_MOVE_CLIENTS =
             MOVE_CLIENTS.orWarn(restart -> restart.node() + " stops without a drain");
 
     /** Clients that ignored the request to move have lost their connections only with the stop. */
     static final Action FINISH =
-            Action.untilStarted(
+            Action.unlessStarted(
                     "await-dropped-clients",
                     restart -> {
                         try {
@@ -103,7 +104,7 @@ public final class ConnectionDrain {
     }
 
     private RestartClient client() {
-        return observer.cluster().restarts();
+        return hold.client();
     }
 
     private interface Question<T> {

@@ -1,17 +1,22 @@
 package dev.catamaran.tool.upgrade.restart;
 
+import dev.catamaran.tool.upgrade.Observer;
+import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.gate.ContentGate;
+import dev.catamaran.tool.upgrade.plan.Finding;
 import dev.catamaran.tool.upgrade.plan.Software;
+import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Copies the configs that Nacos 3.x has written to its default namespace to where 2.x reads them.
  */
-final class DefaultNamespace {
+public final class DefaultNamespace {
 
     /** Clients that leave Nacos 3.x must find its configs at once. Failures are retried later. */
     static final Action CARRY_BACK_AT_PEER =
-            Action.untilStarted(
+            Action.unlessStarted(
                     "carry-configs-back-at-peer",
                     restart -> {
                         List<String> peers = restart.observer().state().running(Software.NACOS_2);
@@ -34,5 +39,34 @@ final class DefaultNamespace {
                         }
                     });
 
+    /** The check may lie far back, and a resumed job has none. */
+    static final Action REQUIRE_MERGE =
+            Action.whileServing(
+                    "require-merge",
+                    restart -> {
+                        Observer observer = restart.observer();
+                        Optional<Finding> conflict =
+                                observer.retry(
+                                        "the configs of the default namespace",
+                                        () -> conflict(observer, false));
+                        if (conflict.isPresent()) {
+                            throw new StepFailedException.UndoWouldNotHelp(conflict.get().text());
+                        }
+                    });
+
     private DefaultNamespace() {}
+
+    /** Why Nacos 3.x could not merge the two namespaces; see {@code namespaceConflicts}. */
+    public static Optional<Finding> conflict(Observer observer, boolean synced) throws IOException {
+        List<String> conflicts =
+                observer.cluster().swaps().namespaceConflicts(observer.addresses().get(0), synced);
+        String evidence =
+                "Nacos 3.x merges the default namespace with the one named public, and cannot do so"
+                        + " while these configs differ between them: "
+                        + String.join(", ", conflicts);
+        String remedy =
+                "delete the outdated one of each pair. After a rollback from 3.x, that is the one"
+                        + " in public: DELETE /v1/cs/configs?tenant=public&group=GROUP&dataId=ID";
+        return new Finding("", "namespace-conflict", evidence, remedy).when(!conflicts.isEmpty());
+    }
 }

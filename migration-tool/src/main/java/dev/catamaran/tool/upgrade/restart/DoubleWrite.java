@@ -4,11 +4,11 @@ import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.registry.records.ServiceEntry;
 import dev.catamaran.registry.records.ServiceRecord;
 import dev.catamaran.tool.release.NacosReleases;
+import dev.catamaran.tool.upgrade.ClusterReader;
 import dev.catamaran.tool.upgrade.Mark;
 import dev.catamaran.tool.upgrade.Observer;
 import dev.catamaran.tool.upgrade.RunningJob;
 import dev.catamaran.tool.upgrade.StepFailedException;
-import dev.catamaran.tool.upgrade.SwapClient;
 import dev.catamaran.tool.upgrade.gate.Gate;
 import dev.catamaran.tool.upgrade.plan.Baseline;
 import dev.catamaran.tool.upgrade.plan.NodeState;
@@ -40,9 +40,9 @@ public record DoubleWrite(Observer observer) {
     static final Action KEEP_CLOSED =
             Action.always(
                     "keep-double-write-closed",
-                    restart -> new DoubleWrite(restart.observer()).keepClosed());
+                    restart -> new DoubleWrite(restart.observer()).keepClosed(restart.job()));
 
-    private SwapClient client() {
+    private ClusterReader.SwapReader client() {
         return observer.cluster().swaps();
     }
 
@@ -128,14 +128,14 @@ public record DoubleWrite(Observer observer) {
                             : unused.problems();
                 });
         job.set(Mark.ORDERED);
-        keepClosed();
+        keepClosed(job);
         observer.pause(SWITCH_ROUND);
     }
 
     /**
      * A later release stores the switches without this one, which a returning server reads as on.
      */
-    void keepClosed() throws StepFailedException, InterruptedException {
+    void keepClosed(RunningJob job) throws StepFailedException, InterruptedException {
         observer.await(
                 "every server to close its double write",
                 () -> {
@@ -146,7 +146,7 @@ public record DoubleWrite(Observer observer) {
                     }
                     stores.values().removeIf(Stores::isClosed);
                     if (!stores.isEmpty()) {
-                        client().closeDoubleWrite(stores.keySet().iterator().next());
+                        job.cluster().swaps().closeDoubleWrite(stores.keySet().iterator().next());
                     }
                     return stores.keySet().stream()
                             .map(address -> address + " has not closed it")

@@ -44,7 +44,7 @@ record EphemeralSnapshot(List<InstanceRecord> instances) {
         List<InstanceRecord> found = List.of();
         for (String node : restart.facts().cluster().where(restart.facts().leaving().runs())) {
             try {
-                found = readFrom(restart.observer(), node);
+                found = readFrom(restart, node);
                 break;
             } catch (IOException e) {
                 restart.warn(CONSEQUENCE + ": " + e.getMessage());
@@ -58,24 +58,24 @@ record EphemeralSnapshot(List<InstanceRecord> instances) {
         Observer observer = restart.observer();
         List<InstanceRecord> saved =
                 restart.job().store().read(Saved.INSTANCES).map(List::of).orElse(List.of());
-        // The fence of a killed run lapses. If clients have got in, the live instances are back.
+        // The barrier of a killed run lapses. If clients have got in, the live instances are back.
         if (!saved.isEmpty()
-                && restart.fence().renew()
+                && restart.barrier().renew()
                 && (restart.resumedAt() == Stage.SERVING
                         || observer.inventory(restart.node()).registered().isEmpty())) {
-            new EphemeralSnapshot(saved).restore(observer, restart.node());
+            new EphemeralSnapshot(saved).restore(observer, restart.client(), restart.node());
         }
         restart.job().store().save(Saved.INSTANCES, new InstanceRecord[0]);
     }
 
     /** Leaves out the instances of a Nacos server's gRPC clients, which would be listed twice. */
-    private static List<InstanceRecord> readFrom(Observer observer, String node)
-            throws IOException {
+    private static List<InstanceRecord> readFrom(Restart restart, String node) throws IOException {
+        Observer observer = restart.observer();
         List<InstanceRecord> healthy =
                 observer.cluster().inventory(node).registered().stream()
                         .filter(InstanceRecord::healthy)
                         .toList();
-        RestartClient client = observer.cluster().restarts();
+        RestartClient client = restart.client();
         if (!observer.cluster().node(node).runsNacos2OrLater()
                 || client.connections(node).isEmpty()) {
             return healthy;
@@ -97,14 +97,14 @@ record EphemeralSnapshot(List<InstanceRecord> instances) {
      * Registers the instances, so that consumers do not replace their cached lists with half-filled
      * ones.
      */
-    private void restore(Observer observer, String node)
+    private void restore(Observer observer, RestartClient client, String node)
             throws StepFailedException, InterruptedException {
         Set<String> keys =
                 instances.stream()
                         .filter(InstanceRecord::enabled)
                         .map(one -> one.key().toString())
                         .collect(Collectors.toSet());
-        Observer.Action register = () -> observer.cluster().restarts().register(node, instances);
+        Observer.Action register = () -> client.register(node, instances);
         Observer.Check listed =
                 () ->
                         readServices(observer).allMatch(one -> one.ephemeral().containsAll(keys))

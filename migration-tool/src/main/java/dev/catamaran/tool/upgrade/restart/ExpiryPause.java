@@ -2,8 +2,11 @@ package dev.catamaran.tool.upgrade.restart;
 
 import dev.catamaran.tool.upgrade.Mark;
 import dev.catamaran.tool.upgrade.Observer;
+import dev.catamaran.tool.upgrade.PlatformInspector;
 import dev.catamaran.tool.upgrade.RunningJob;
 import dev.catamaran.tool.upgrade.StepFailedException;
+import dev.catamaran.tool.upgrade.plan.ClusterState;
+import dev.catamaran.tool.upgrade.plan.NodeState;
 import dev.catamaran.tool.upgrade.plan.Software;
 import java.io.IOException;
 import java.time.Duration;
@@ -62,15 +65,79 @@ record ExpiryPause(Observer observer, RunningJob job) {
     static final Action RESUME_AND_WATCH =
             Action.always("resume-and-watch-expiry", restart -> restart.pause().endAndWatch());
 
+    static final Hold HOLD =
+            new Hold() {
+                @Override
+                public String name() {
+                    return "health-checks";
+                }
+
+                @Override
+                public String description() {
+                    return "Health checks are off at";
+                }
+
+                @Override
+                public boolean isSwitch() {
+                    return true;
+                }
+
+                @Override
+                public boolean isInForce(
+                        Observer observer, PlatformInspector platform, NodeState node)
+                        throws IOException {
+                    return !observer.cluster().checksAreOn(node.address());
+                }
+
+                /**
+                 * Some releases do not show a stored switch, so 2.x and 3.x always count as paused.
+                 */
+                @Override
+                public List<String> adopt(
+                        ClusterState cluster, List<String> found, List<String> possible) {
+                    return possible.stream()
+                            .filter(
+                                    one ->
+                                            found.contains(one)
+                                                    || cluster.node(one).runsNacos2OrLater())
+                            .map(one -> cluster.node(one).runs(Software.NACOS_1) ? one : CLUSTER)
+                            .distinct()
+                            .toList();
+                }
+
+                @Override
+                public void release(Means means, Occasion occasion)
+                        throws IOException, StepFailedException, InterruptedException {
+                    ExpiryPause pause = new ExpiryPause(means.observer(), means.job());
+                    if (occasion == Occasion.FAILURE && pause.isOn()) {
+                        pause.settle();
+                    }
+                    if (occasion != Occasion.RESUME) {
+                        pause.end();
+                    }
+                }
+            };
+
+    /** A server may have stopped a moment ago, and the others still move its instances. */
+    private void settle() {
+        Duration settle = observer.file().times().settle();
+        observer.say("failed; restoring the checks in " + settle.toSeconds() + " s");
+        try {
+            observer.ticker().pause(settle);
+        } catch (InterruptedException e) {
+            observer.say("restoring them now");
+        }
+    }
+
     /** Pauses running Nacos 1.x servers, each in its memory alone. */
     void begin(List<String> servers) throws StepFailedException, InterruptedException {
         for (String server : servers) {
-            observer.perform(
+            job.perform(
                     server + " to pause its expiry checks",
                     () -> {
                         if (observer.cluster().checksAreOn(server)) {
                             job.update(progress -> progress.withPaused(server, true));
-                            observer.cluster().setChecks(server, false);
+                            job.cluster().setChecks(server, false);
                             observer.say("paused the expiry checks of " + server);
                         }
                     });
@@ -82,7 +149,7 @@ record ExpiryPause(Observer observer, RunningJob job) {
     }
 
     private void awaitIncluded(String server) throws StepFailedException, InterruptedException {
-        observer.perform(server + " to pause its expiry checks", () -> include(server));
+        job.perform(server + " to pause its expiry checks", () -> include(server));
     }
 
     private void beginIfPossible() throws StepFailedException, InterruptedException {
@@ -99,7 +166,7 @@ record ExpiryPause(Observer observer, RunningJob job) {
         List<String> nodes = answering();
         if (observer.cluster().checksAreOn(nodes.get(0))) {
             job.update(progress -> progress.withPaused(CLUSTER, true));
-            observer.cluster().storeChecks(nodes.get(0), false);
+            job.cluster().storeChecks(nodes.get(0), false);
             observer.say("paused the expiry checks of " + CLUSTER);
         }
         if (isOnForCluster()) {
@@ -111,19 +178,19 @@ record ExpiryPause(Observer observer, RunningJob job) {
     /** Nacos 2.2.0 to 2.4.0 never apply a stored switch, so each server gets it in memory too. */
     private void setInMemory(List<String> nodes, boolean on) throws IOException {
         for (String node : nodes) {
-            observer.cluster().setChecks(node, on);
+            job.cluster().setChecks(node, on);
         }
         Optional<String> replaced =
                 job.mark(Mark.NODE)
                         .filter(node -> observer.cluster().node(node).problems().isEmpty());
         if (replaced.isPresent()) {
-            observer.cluster().setChecks(replaced.get(), on);
+            job.cluster().setChecks(replaced.get(), on);
         }
     }
 
     private void saveForNextStart(String server) {
         try {
-            observer.cluster().requestSnapshot(server);
+            job.cluster().requestSnapshot(server);
         } catch (IOException e) {
             observer.warn(
                     "the next server at %s may expire instances while it starts: %s"
@@ -134,7 +201,7 @@ record ExpiryPause(Observer observer, RunningJob job) {
     /** Extends the pause to a server that has started since it began. */
     void include(String server) throws IOException {
         if (isOnForCluster() || paused().contains(server)) {
-            observer.cluster().setChecks(server, false);
+            job.cluster().setChecks(server, false);
         }
     }
 
@@ -192,7 +259,7 @@ record ExpiryPause(Observer observer, RunningJob job) {
         }
         Software software = observer.cluster().node(server).software();
         if (software != Software.CATAMARAN && software != Software.NACOS_2) {
-            observer.cluster().setChecks(server, true);
+            job.cluster().setChecks(server, true);
             observer.say("resumed the expiry checks of " + server);
         }
         return List.of();
@@ -204,7 +271,7 @@ record ExpiryPause(Observer observer, RunningJob job) {
             return List.of("storing a switch now could hold the pushes for good");
         }
         List<String> nodes = answering();
-        observer.cluster().storeChecks(nodes.get(0), true);
+        job.cluster().storeChecks(nodes.get(0), true);
         setInMemory(nodes, true);
         observer.say("resumed the expiry checks of " + CLUSTER);
         return List.of();

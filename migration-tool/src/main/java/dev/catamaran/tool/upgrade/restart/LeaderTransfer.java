@@ -31,12 +31,15 @@ record LeaderTransfer(Restart restart, Map<String, String> successors) {
 
     /** A member passes writes on to a Nacos leader, so none fails as long as it keeps running. */
     static final Action OFF_MEMBER =
-            Action.whileServing("move-leaders-off-member", LeaderTransfer::offMember);
+            Action.whileServing("move-leaders-off-member", LeaderTransfer::offMember)
+                    .writing(Mark.LEADER_KNOWN_AT);
 
     static final Action AWAIT_LOOKUP =
             Action.whileServing(
-                    "await-leader-lookup",
-                    restart -> restart.pauseUntil(restart.job().number(Mark.LEADER_KNOWN_AT)));
+                            "await-leader-lookup",
+                            restart ->
+                                    restart.pauseUntil(restart.job().number(Mark.LEADER_KNOWN_AT)))
+                    .reading(Mark.LEADER_KNOWN_AT);
 
     /**
      * Persistent writes over gRPC cannot be delayed, and fail at a server that has not yet found
@@ -46,7 +49,7 @@ record LeaderTransfer(Restart restart, Map<String, String> successors) {
             Action.whileServing(
                     "move-leaders-early",
                     restart -> {
-                        if (restart.fence().canDelayWrites(restart.node())) {
+                        if (restart.barrier().canDelayWrites(restart.node())) {
                             plan(restart, restart.observer().state()).makeWhileWritesWait();
                         }
                     });
@@ -54,7 +57,8 @@ record LeaderTransfer(Restart restart, Map<String, String> successors) {
     /**
      * Closing the port and moving the leaders each fail some writes, so they share their seconds.
      */
-    static final Action HAND_OVER = Action.whileServing("hand-over", LeaderTransfer::handOver);
+    static final Action HAND_OVER =
+            Action.whileServing("hand-over", LeaderTransfer::handOver).reading(Mark.ISOLATED);
 
     /** Among the servers of the earliest release, chooses the one with the most gRPC clients. */
     static LeaderTransfer plan(Restart restart, ClusterState cluster) {
@@ -100,7 +104,7 @@ record LeaderTransfer(Restart restart, Map<String, String> successors) {
         List<String> all = restart.observer().addresses();
         Observer.Action write = () -> restart.gate().canaries().writeThroughEveryOwner(all);
         if (!successors.isEmpty()) {
-            restart.fence().delayWrites(this::make, write.asCheck());
+            restart.barrier().delayWrites(this::make, write.asCheck());
         }
     }
 
@@ -112,7 +116,7 @@ record LeaderTransfer(Restart restart, Map<String, String> successors) {
         if (transfer.successors.isEmpty()) {
             return;
         }
-        if (restart.fence().canDelayWrites(restart.node())) {
+        if (restart.barrier().canDelayWrites(restart.node())) {
             transfer.makeWhileWritesWait();
         } else {
             transfer.make();
@@ -125,7 +129,7 @@ record LeaderTransfer(Restart restart, Map<String, String> successors) {
             return;
         }
         String node = restart.node();
-        boolean closed = restart.fence().restrict(node, TrafficControl.Access.DRIVER);
+        boolean closed = restart.barrier().restrict(node, TrafficControl.Access.DRIVER);
         long replicatedAtMs = restart.nowMs() + (closed ? REPLICATION_MS : 0);
         Observer.Check moved =
                 () -> {

@@ -3,6 +3,7 @@ package dev.catamaran.tool.upgrade.restart;
 import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.upgrade.Canary;
 import dev.catamaran.tool.upgrade.Observer;
+import dev.catamaran.tool.upgrade.RunningJob;
 import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
@@ -22,7 +23,7 @@ final class MemberSnapshot {
      * exhaust the leader's heap. A member that returns on an empty home needs the snapshot too.
      */
     static final Action SHORTEN_RAFT_LOGS =
-            Action.untilStarted("shorten-raft-logs", MemberSnapshot::shortenRaftLogs);
+            Action.unlessStarted("shorten-raft-logs", MemberSnapshot::shortenRaftLogs);
 
     /** Restarts a member that has got a log without its beginning. */
     static final Action AWAIT_RECORDS =
@@ -42,7 +43,7 @@ final class MemberSnapshot {
                     .release()
                     .map(NacosReleases::keepsRecordsInJRaft)
                     .orElse(true)) {
-                takeSnapshots(restart.observer(), server, () -> Optional.of(server));
+                takeSnapshots(restart, server, () -> Optional.of(server));
             }
         }
     }
@@ -52,19 +53,20 @@ final class MemberSnapshot {
      * those before its last snapshot but one.
      */
     private static void takeSnapshots(
-            Observer observer, String who, Supplier<Optional<String>> lookup)
+            Restart restart, String who, Supplier<Optional<String>> lookup)
             throws StepFailedException, InterruptedException {
+        RunningJob job = restart.job();
         Observer.Action snapshot =
                 () -> {
                     String server =
                             lookup.get()
                                     .orElseThrow(() -> new IOException("no Nacos server leads"));
                     // a snapshot without a new entry is skipped
-                    observer.cluster().write(server, Canary.FIRST, "snapshot-" + observer.nowMs());
-                    observer.cluster().requestSnapshot(server);
+                    job.cluster().write(server, Canary.FIRST, "snapshot-" + restart.nowMs());
+                    job.cluster().requestSnapshot(server);
                 };
-        observer.perform(who + " to take a snapshot", snapshot);
-        observer.perform(who + " to take a snapshot", snapshot);
+        job.perform(who + " to take a snapshot", snapshot);
+        job.perform(who + " to take a snapshot", snapshot);
     }
 
     private static void awaitRecords(Restart restart)
@@ -91,7 +93,7 @@ final class MemberSnapshot {
         restart.watcher().alarm().unfollow();
         ManagedServer member = ManagedServer.MEMBER;
         ServerProcess.stop(restart, member, node);
-        takeSnapshots(observer, "the Nacos leader", () -> observer.state().nacosLeader());
+        takeSnapshots(restart, "the Nacos leader", () -> observer.state().nacosLeader());
         // moves the log that the member has received aside
         restart.once(CommandName.PREPARE_NACOS1);
         restart.job()

@@ -1,6 +1,6 @@
 package dev.catamaran.tool.upgrade.restart;
 
-import dev.catamaran.tool.upgrade.ClientFence;
+import dev.catamaran.tool.upgrade.ClientBarrier;
 import dev.catamaran.tool.upgrade.Mark;
 import dev.catamaran.tool.upgrade.Observer;
 import dev.catamaran.tool.upgrade.RestartClient;
@@ -31,39 +31,29 @@ final class Membership {
     /** With the default threshold, a peer's first three failures make a server an owner again. */
     private static final Duration FOUR_FAILED_REPORTS = Duration.ofSeconds(10);
 
-    /** The peers would otherwise need four failed reports to count the server as down. */
-    static final Action LOWER_THRESHOLD =
-            Action.whileServing(
-                    "lower-failure-threshold",
-                    restart ->
-                            restart.settings()
-                                    .lowerFailureThreshold(
-                                            restart.observer().state(), restart.node()));
-
-    /**
-     * With a threshold of 0, a peer that has not reconnected yet would count the server as down.
-     */
-    static final Action RESTORE_THRESHOLD =
-            Action.untilStarted(
-                    "restore-failure-threshold",
-                    restart -> restart.settings().restore(TemporarySetting.FAILURE_THRESHOLD));
-
-    static final Action ISOLATE = Action.whileServing("isolate", Membership::isolate);
+    static final Action ISOLATE =
+            Action.whileServing("isolate", Membership::isolate)
+                    .reading(Mark.DRAINED)
+                    .writing(Mark.ISOLATED);
 
     /** The peers would otherwise forward HTTP writes to the stopped server for up to 16 s. */
     static final Action REPORT_STOP =
-            Action.untilStopped(
+            Action.unlessStopped(
                     "report-stop", restart -> reportStop(restart, restart.observer().state()));
 
     static final Action CLOSE_FOR_START =
-            Action.untilStarted("close-for-start", restart -> closeForStart(restart, Access.PEERS));
+            Action.unlessStarted("close-for-start", restart -> closeForStart(restart, Access.PEERS))
+                    .writing(Mark.WAITING_PEERS);
 
     /** Nacos 3.x answers over gRPC long before its HTTP port opens, and would count as up. */
     static final Action CLOSE_FOR_3X_START =
-            Action.untilStarted(
-                    "close-grpc-for-start", restart -> closeForStart(restart, Access.HTTP_PEERS));
+            Action.unlessStarted(
+                            "close-grpc-for-start",
+                            restart -> closeForStart(restart, Access.HTTP_PEERS))
+                    .writing(Mark.WAITING_PEERS);
 
-    static final Action JOIN = Action.untilStarted("join", Membership::join);
+    static final Action JOIN =
+            Action.unlessStarted("join", Membership::join).reading(Mark.WAITING_PEERS);
 
     static final Action INTRODUCE_PEERS =
             Action.always("introduce-peers", Membership::introducePeers);
@@ -81,7 +71,7 @@ final class Membership {
         String node = restart.node();
         restart.job().clear(Mark.ISOLATED);
         // the peers of an isolated server would not hear that its last gRPC clients have left
-        if (!restart.job().has(Mark.DRAINED) || !restart.fence().canDelayWrites(node)) {
+        if (!restart.job().has(Mark.DRAINED) || !restart.barrier().canDelayWrites(node)) {
             return;
         }
         ClusterState cluster = restart.observer().state();
@@ -90,12 +80,12 @@ final class Membership {
             return;
         }
         LeaderTransfer transfer = LeaderTransfer.plan(restart, cluster);
-        ClientFence.MembershipChange leave =
+        ClientBarrier.MembershipChange leave =
                 () -> {
                     long replicatedAtMs = restart.nowMs() + REPLICATION_MS;
                     transfer.make();
                     restart.pauseUntil(replicatedAtMs);
-                    restart.fence().restrict(node, Access.ISOLATED);
+                    restart.barrier().restrict(node, Access.ISOLATED);
                     reportStop(restart, cluster);
                 };
         Observer.Check noticed =
@@ -112,7 +102,7 @@ final class Membership {
                                     transfer.successors().isEmpty() ? List.of() : peers);
                     return List.of();
                 };
-        restart.fence().delayWrites(leave, noticed);
+        restart.barrier().delayWrites(leave, noticed);
         restart.job().set(Mark.ISOLATED);
     }
 
@@ -136,10 +126,10 @@ final class Membership {
         // after a kill, the server may have joined already
         boolean joinsLater =
                 !restart.job().hasBegun(restart.facts().coming().start(), node)
-                        && restart.fence().canDelayWrites(node);
+                        && restart.barrier().canDelayWrites(node);
         List<String> peers = joinsLater ? nacosPeers(restart.observer().state(), node) : List.of();
         restart.job().set(Mark.WAITING_PEERS, String.join(" ", peers));
-        restart.fence().restrict(node, peers.isEmpty() ? otherwise : Access.STARTING);
+        restart.barrier().restrict(node, peers.isEmpty() ? otherwise : Access.STARTING);
     }
 
     /** Has the peers count the started server as up while writes wait. */
@@ -153,9 +143,9 @@ final class Membership {
         String node = restart.node();
         List<String> peers = List.of(waiting.split(" "));
         AtomicLong reconnectedAtMs = new AtomicLong();
-        ClientFence.MembershipChange open =
+        ClientBarrier.MembershipChange open =
                 () -> {
-                    restart.fence().restrict(node, Access.PEERS);
+                    restart.barrier().restrict(node, Access.PEERS);
                     reconnectedAtMs.set(restart.nowMs() + RECONNECTION_MS);
                 };
         Observer.Check reached =
@@ -171,7 +161,7 @@ final class Membership {
                     restart.gate().canaries().writeThroughEveryOwner(peers.subList(0, 1));
                     return problems;
                 };
-        restart.fence().delayWrites(open, reached);
+        restart.barrier().delayWrites(open, reached);
     }
 
     /**

@@ -38,7 +38,7 @@ record Nacos1Return(Restart restart, RestartClient client, TrafficControl traffi
                                 .node(node)
                                 .runsRelease(NacosReleases::changesRaftAfterStart)
                         && observer.retry(node + " to refuse writes", LIMIT, this::refuseWrites);
-        restart.fence().restrict(node, Access.PEERS);
+        restart.barrier().restrict(node, Access.PEERS);
         if (refuses) {
             // Its lists may be behind until each service's next write, so they are not waited for.
             // A write reads the stored list through the raft, and so loses nothing.

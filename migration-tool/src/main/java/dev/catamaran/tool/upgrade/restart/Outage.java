@@ -7,18 +7,21 @@ import dev.catamaran.tool.upgrade.RunningJob;
 public final class Outage {
 
     static final Action BEGIN =
-            Action.untilStopped("begin-outage", restart -> restart.job().markTime(Mark.STOPPED_AT));
+            Action.unlessStopped("begin-outage", restart -> restart.job().markTime(Mark.STOPPED_AT))
+                    .writing(Mark.STOPPED_AT);
 
     static final Action END =
             Action.always(
-                    "end-outage",
-                    restart -> {
-                        RunningJob job = restart.job();
-                        if (job.has(Mark.STOPPED_AT) && !job.has(Mark.OUTAGE)) {
-                            long millis = restart.nowMs() - job.number(Mark.STOPPED_AT);
-                            job.set(Mark.OUTAGE, (millis + 999) / 1000);
-                        }
-                    });
+                            "end-outage",
+                            restart -> {
+                                RunningJob job = restart.job();
+                                if (job.has(Mark.STOPPED_AT) && !job.has(Mark.OUTAGE)) {
+                                    long millis = restart.nowMs() - job.number(Mark.STOPPED_AT);
+                                    job.set(Mark.OUTAGE, (millis + 999) / 1000);
+                                }
+                            })
+                    .reading(Mark.STOPPED_AT)
+                    .writing(Mark.OUTAGE);
 
     private Outage() {}
 

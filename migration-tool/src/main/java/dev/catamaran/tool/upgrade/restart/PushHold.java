@@ -1,10 +1,13 @@
 package dev.catamaran.tool.upgrade.restart;
 
 import dev.catamaran.tool.upgrade.Observer;
+import dev.catamaran.tool.upgrade.PlatformInspector;
 import dev.catamaran.tool.upgrade.RestartClient;
 import dev.catamaran.tool.upgrade.RunningJob;
 import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.TrafficControl;
+import dev.catamaran.tool.upgrade.plan.ClusterState;
+import dev.catamaran.tool.upgrade.plan.NodeState;
 import dev.catamaran.tool.upgrade.plan.Software;
 import java.io.IOException;
 import java.time.Duration;
@@ -23,8 +26,47 @@ record PushHold(Observer observer, RunningJob job, TrafficControl traffic) {
 
     private static final Duration LIMIT = Duration.ofSeconds(10);
 
-    private RestartClient client() {
-        return observer.cluster().restarts();
+    static final Hold HOLD =
+            new Hold() {
+                @Override
+                public String name() {
+                    return "pushes";
+                }
+
+                @Override
+                public String description() {
+                    return "Pushes are off at";
+                }
+
+                @Override
+                public boolean isSwitch() {
+                    return true;
+                }
+
+                @Override
+                public boolean isInForce(
+                        Observer observer, PlatformInspector platform, NodeState node)
+                        throws IOException {
+                    return node.runsNacos2OrLater()
+                            && !observer.cluster().restarts().pushesAreOn(node.address());
+                }
+
+                @Override
+                public List<String> adopt(
+                        ClusterState cluster, List<String> found, List<String> possible) {
+                    return found.stream().map(PREFIX::concat).toList();
+                }
+
+                /** A hold must last only seconds, so every occasion ends it. */
+                @Override
+                public void release(Means means, Occasion occasion)
+                        throws IOException, StepFailedException, InterruptedException {
+                    means.drain().finish();
+                }
+            };
+
+    RestartClient client() {
+        return job.cluster().restarts();
     }
 
     /** The servers whose pushes this job may be holding. */

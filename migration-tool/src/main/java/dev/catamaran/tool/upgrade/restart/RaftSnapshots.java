@@ -4,6 +4,7 @@ import static java.util.function.Predicate.not;
 
 import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.upgrade.Observer;
+import dev.catamaran.tool.upgrade.RunningJob;
 import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
 import java.time.Duration;
@@ -34,10 +35,10 @@ public final class RaftSnapshots {
      * <p>The switches keep their earlier snapshot. That snapshot has the pause of the expiry
      * checks, which keeps a restarting server from marking live instances unhealthy.
      */
-    public static void takeAtEveryServer(Observer observer)
+    public static void takeAtEveryServer(Observer observer, RunningJob job)
             throws StepFailedException, InterruptedException {
         for (String server : observer.addresses()) {
-            Observer.Action snapshot = () -> observer.cluster().snapshotRecords(server);
+            Observer.Action snapshot = () -> job.cluster().snapshotRecords(server);
             observer.awaitOrWarn(
                     server + " to take raft snapshots",
                     LIMIT,
@@ -64,7 +65,7 @@ public final class RaftSnapshots {
                 () -> {
                     for (String candidate : candidates) {
                         for (String caller : callers) {
-                            restart.observer().cluster().requestSnapshot(caller, candidate);
+                            restart.cluster().requestSnapshot(caller, candidate);
                         }
                     }
                 };

@@ -24,19 +24,23 @@ final class Readiness {
             Action.always("await-serving", restart -> restart.gate().awaitReady(restart.step()));
 
     static final Action AWAIT_READY =
-            Action.always("await-ready", restart -> awaitReady(restart, () -> {}));
+            Action.always("await-ready", restart -> awaitReady(restart, () -> {}))
+                    .writing(Mark.READY_SINCE);
 
-    /** The reload matters to clients that no fence keeps away. */
+    /** The reload matters to clients that no barrier keeps away. */
     static final Action RELOAD_UNTIL_READY =
             Action.always(
-                    "reload-until-ready", restart -> awaitReady(restart, () -> reload(restart)));
+                            "reload-until-ready",
+                            restart -> awaitReady(restart, () -> reload(restart)))
+                    .writing(Mark.READY_SINCE);
 
     static final Action REQUIRE_TOKENS = Action.always("require-tokens", Readiness::requireTokens);
 
     static final Action REQUIRE_FINGERPRINT =
             Action.always(
-                    "require-fingerprint",
-                    restart -> restart.gate().fingerprint().require(readySinceMs(restart)));
+                            "require-fingerprint",
+                            restart -> restart.gate().fingerprint().require(readySinceMs(restart)))
+                    .reading(Mark.READY_SINCE);
 
     static final Action AWAIT_PROBES = Action.always("await-probes", Readiness::awaitProbes);
 
@@ -45,8 +49,9 @@ final class Readiness {
 
     static final Action SETTLE =
             Action.always(
-                    "settle",
-                    restart -> restart.gate().settle(restart.step(), readySinceMs(restart)));
+                            "settle",
+                            restart -> restart.gate().settle(restart.step(), readySinceMs(restart)))
+                    .reading(Mark.READY_SINCE);
 
     private Readiness() {}
 
@@ -81,7 +86,7 @@ final class Readiness {
                 () -> {
                     List<String> problems = new ArrayList<>();
                     for (String other : observer.file().peersOf(restart.node())) {
-                        if (!observer.cluster().swaps().takesTokenOf(restart.node(), other)) {
+                        if (!restart.job().cluster().swaps().takesTokenOf(restart.node(), other)) {
                             problems.add(
                                     "%s refuses the tokens of %s. Compare their token secrets"
                                             .formatted(restart.node(), other));

@@ -1,6 +1,6 @@
 package dev.catamaran.tool.upgrade.restart;
 
-import dev.catamaran.tool.upgrade.ClientFence;
+import dev.catamaran.tool.upgrade.ClientBarrier;
 import dev.catamaran.tool.upgrade.ClusterClient;
 import dev.catamaran.tool.upgrade.Observer;
 import dev.catamaran.tool.upgrade.RestartClient;
@@ -15,16 +15,35 @@ import java.io.IOException;
 import java.time.Duration;
 
 /** A restart under way: its facts, and the means with which its actions work. */
-record Restart(
-        RestartFacts facts,
-        Stage resumedAt,
-        Observer observer,
-        RunningJob job,
-        Gate gate,
-        Watcher watcher,
-        ClientFence fence,
-        ConnectionDrain drain,
-        TemporarySettings settings) {
+record Restart(RestartFacts facts, Stage resumedAt, Means means) {
+
+    Observer observer() {
+        return means.observer();
+    }
+
+    RunningJob job() {
+        return means.job();
+    }
+
+    Gate gate() {
+        return means.gate();
+    }
+
+    Watcher watcher() {
+        return means.watcher();
+    }
+
+    ClientBarrier barrier() {
+        return means.barrier();
+    }
+
+    ConnectionDrain drain() {
+        return means.drain();
+    }
+
+    TemporarySettings settings() {
+        return means.settings();
+    }
 
     String node() {
         return facts.node();
@@ -35,34 +54,34 @@ record Restart(
     }
 
     RestartClient client() {
-        return observer.cluster().restarts();
+        return job().cluster().restarts();
     }
 
     ExpiryPause pause() {
-        return new ExpiryPause(observer, job);
+        return new ExpiryPause(observer(), job());
     }
 
     ClusterClient cluster() {
-        return observer.cluster();
+        return job().cluster();
     }
 
     void await(String what, Observer.Check check) throws StepFailedException, InterruptedException {
-        observer.await(what, check);
+        observer().await(what, check);
     }
 
     void warn(String problem) {
-        observer.warn(problem);
+        observer().warn(problem);
     }
 
     long nowMs() {
-        return observer.nowMs();
+        return observer().nowMs();
     }
 
     void pauseUntil(long timeMs) throws StepFailedException, InterruptedException {
-        observer.pause(Duration.ofMillis(timeMs - nowMs()));
+        observer().pause(Duration.ofMillis(timeMs - nowMs()));
     }
 
     void once(CommandName command) throws IOException, StepFailedException, InterruptedException {
-        job.once(command, node());
+        job().once(command, node());
     }
 }

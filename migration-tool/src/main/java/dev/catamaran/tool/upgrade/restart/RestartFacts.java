@@ -38,6 +38,8 @@ record RestartFacts(
         CONFIGS,
         COMPANION,
         MYSQL,
+        /** A database on which the driver runs no SQL. */
+        OTHER_DATABASE,
         /** The operator accepts that servers refuse each other's tokens. */
         NEW_TOKEN_SECRET,
         /** The target of a single server was started, and so may have acknowledged writes. */

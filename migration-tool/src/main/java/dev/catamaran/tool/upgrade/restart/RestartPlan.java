@@ -82,25 +82,25 @@ final class RestartPlan {
     private void leave() {
         boolean isMember = facts.leaving().isMember();
         boolean careful = !facts.is(UNDO);
-        boolean keepsPauseApart =
+        boolean storesSwitchesInOwnGroup =
                 facts.cluster().node(facts.node()).runsRelease(not(NacosReleases::reads1xStore));
 
         addIf(
                 careful && !step.isStaged() && !facts.has(Condition.STOPPED_ADDRESS_REFUSES),
                 RaftSnapshots.RECONNECT);
-        add(ClientAccess.CLOSE);
+        add(ClientAccess.CLOSE_BEFORE_STOP);
         addIf(facts.has(CONFIGS), CatchUp.NOTE_CONFIGS);
         addIf(careful && isMember, LeaderTransfer.OFF_MEMBER);
         addIf(careful && clientsWillChangeToGrpcWrites(), LeaderTransfer.BEFORE_CLIENTS);
         add(goesBack() ? ConnectionDrain.TRY_MOVE_CLIENTS : ConnectionDrain.MOVE_CLIENTS);
-        add(Membership.LOWER_THRESHOLD);
+        add(SettingsHold.LOWER_THRESHOLD);
         addIf(careful && isMember, LeaderTransfer.AWAIT_LOOKUP);
-        addIf(careful && keepsPauseApart, ExpiryPause.SNAPSHOT);
+        addIf(careful && storesSwitchesInOwnGroup, ExpiryPause.SNAPSHOT);
         addIf(careful, Readiness.AWAIT_PEERS);
         add(Membership.ISOLATE);
         // a member hands over its last writes and its raft groups by itself
         addIf(!isMember, LeaderTransfer.HAND_OVER);
-        add(ServerProcess.STOP);
+        add(ServerProcess.stopOf(facts.leaving()));
         // without a refusal, the peers would only begin their count of failures anew
         addIf(
                 facts.has(Condition.STOPPED_ADDRESS_REFUSES) && facts.leaving().isNacos2OrLater(),
@@ -141,9 +141,9 @@ final class RestartPlan {
         addIf(
                 facts.has(CONFIGS) && facts.coming().start() == CommandName.START_NACOS2,
                 ConfigRouting.AVOID_UPSTREAM);
-        add(ServerProcess.START);
+        add(ServerProcess.startOf(facts.coming()));
         addIf(facts.coming().isNacos2OrLater(), Membership.JOIN);
-        add(ServerProcess.AWAIT_ANSWER, Membership.RESTORE_THRESHOLD);
+        add(ServerProcess.AWAIT_ANSWER, SettingsHold.RESTORE_THRESHOLD);
         follow();
         // a deleted pod returns by itself, but only this command resumes what its stop has paused
         addIf(facts.is(Purpose.RESTART), Action.command(CommandName.START_SAME, Stage.STARTED));
@@ -186,7 +186,7 @@ final class RestartPlan {
     private void restartSingleServer() {
         // only a packet filter opens by itself if the driver dies, and clients have no other server
         boolean closes = facts.has(PACKET_FILTER);
-        boolean carriesBack = facts.is(ROLLBACK) || facts.has(Condition.TARGET_SERVED);
+        boolean keepsTargetsWrites = facts.is(ROLLBACK) || facts.has(Condition.TARGET_SERVED);
 
         backUp();
         addIf(facts.is(ROLLBACK), Action.command(CommandName.CHECK_NODE, Stage.STOPPED));
@@ -196,19 +196,21 @@ final class RestartPlan {
         addIf(closes, ClientAccess.CLOSE);
         addIf(facts.is(UPGRADE), SingleServerData.SAVE_RECORDS);
         addIf(facts.is(ROLLBACK), SingleServerData.TRY_SAVE_RECORDS);
-        add(Outage.BEGIN, ServerProcess.STOP);
+        add(Outage.BEGIN, ServerProcess.stopOf(facts.leaving()));
         addIf(facts.is(UPGRADE), Action.command(CommandName.PREPARE_NEW, Stage.STOPPED));
-        addIf(carriesBack, SingleServerData.RETURN_DERBY);
+        addIf(keepsTargetsWrites, SingleServerData.RETURN_DERBY);
         addIf(
                 facts.has(Condition.TARGET_STARTED),
-                carriesBack
+                keepsTargetsWrites
                         ? SingleServerData.RETURN_RECORDS
                         : SingleServerData.TRY_RETURN_RECORDS);
-        add(ServerProcess.START, ServerProcess.AWAIT_ANSWER);
+        add(ServerProcess.startOf(facts.coming()), ServerProcess.AWAIT_ANSWER);
         follow();
         add(Readiness.AWAIT_SERVING);
-        addIf(carriesBack && facts.leaving().is(Software.NACOS_3), DefaultNamespace.CARRY_BACK);
-        addIf(carriesBack, SingleServerData.VERIFY_RECORDS);
+        addIf(
+                keepsTargetsWrites && facts.leaving().is(Software.NACOS_3),
+                DefaultNamespace.CARRY_BACK);
+        addIf(keepsTargetsWrites, SingleServerData.VERIFY_RECORDS);
         addIf(closes, EphemeralSnapshot.RESTORE, ClientAccess.ADMIT);
         add(Outage.END);
         addIf(facts.is(ROLLBACK), SingleServerData.RELEASE_OLD_JOB);
@@ -228,9 +230,14 @@ final class RestartPlan {
         if (facts.is(UPGRADE) && step.kind() != Step.Kind.NACOS2) {
             add(Action.command(CommandName.BACKUP_RUNNING, Stage.SERVING));
             // an undone Nacos 3 has left copies of configs, which have fallen behind since
+            boolean startsFirst3x =
+                    step.crossesTo3x() && facts.cluster().running(Software.NACOS_3).isEmpty();
             addIf(
-                    step.number() <= 1 && step.crossesTo3x() && facts.has(Condition.MYSQL),
+                    startsFirst3x && facts.has(Condition.MYSQL),
                     Action.command(CommandName.SCHEMA, Stage.SERVING));
+            addIf(
+                    startsFirst3x && facts.has(Condition.OTHER_DATABASE),
+                    DefaultNamespace.REQUIRE_MERGE);
         }
     }
 

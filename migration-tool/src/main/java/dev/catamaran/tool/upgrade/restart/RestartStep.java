@@ -32,8 +32,21 @@ import java.util.function.Predicate;
  * A step that restarts a server, or its undo. This chooses the node, waits until it may be stopped,
  * and finds the facts and the stage for the {@link RestartRunner}.
  */
-public record RestartStep(
-        Observer observer, RunningJob job, Gate gate, Watcher watcher, RestartRunner runner) {
+public final class RestartStep {
+
+    private final Observer observer;
+    private final RunningJob job;
+    private final Gate gate;
+    private final Watcher watcher;
+    private final RestartRunner runner;
+
+    public RestartStep(Means means) {
+        observer = means.observer();
+        job = means.job();
+        gate = means.gate();
+        watcher = means.watcher();
+        runner = new RestartRunner(means);
+    }
 
     /** Takes the current step. */
     public void run() throws IOException, StepFailedException, InterruptedException {
@@ -120,6 +133,7 @@ public record RestartStep(
                 job.set(Mark.FROM, cluster.node(node.get()).version());
             }
             job.set(Mark.NODE, node.get());
+            job.share();
         }
         return node.isPresent();
     }
@@ -196,7 +210,7 @@ public record RestartStep(
     private void beginAnew(String node) throws IOException {
         job.forgetCommands(node);
         job.clear(Mark.ANSWERED, Mark.STOPPED_AT, Mark.OUTAGE, Mark.FAILED);
-        job.clear(Mark.LAST_WRITE, Mark.RECORDS_LEFT);
+        job.clear(Mark.LAST_WRITE, Mark.CANNOT_RETURN_RECORDS);
     }
 
     /** Uses only marks that every release has written, so it also resumes their jobs. */
@@ -223,9 +237,12 @@ public record RestartStep(
                             case CONFIGS -> file.hasConfigs();
                             case COMPANION -> file.companion().isPresent();
                             case MYSQL -> job.usesMysql();
+                            case OTHER_DATABASE ->
+                                    job.progress().steps().stream()
+                                            .anyMatch(step -> step.kind() == Step.Kind.EXPORT);
                             case NEW_TOKEN_SECRET -> gate.accepts(SecurityNotes.SECRET_CHANGED);
                             case TARGET_STARTED -> undoesStart || job.has(Mark.TARGET_STARTED);
-                            case TARGET_SERVED -> job.has(Mark.UNDO_CARRIES);
+                            case TARGET_SERVED -> job.has(Mark.UNDO_KEEPS_WRITES);
                         });
         return new RestartFacts(
                 job.step(), purpose(), node, leaving(), coming(), cluster, conditions);

@@ -28,10 +28,12 @@ record Restoration(Restart restart, Observer observer, RunningJob job, List<Stri
             Action.always("check-nodes", restart -> of(restart).checkNodes());
 
     static final Action STOP_MEMBERS =
-            Action.untilStopped("stop-members", restart -> of(restart).stopLeaderLast());
+            Action.unlessStopped("stop-members", restart -> of(restart).stopLeaderLast())
+                    .writing(Mark.SOURCE, Mark.ALL_STOPPED);
 
     static final Action COPY_RECORDS =
-            Action.always("copy-records", restart -> of(restart).copyRecords());
+            Action.always("copy-records", restart -> of(restart).copyRecords())
+                    .reading(Mark.SOURCE);
 
     static final Action START_SERVERS =
             Action.always("start-all", restart -> of(restart).startServers());
@@ -55,11 +57,14 @@ record Restoration(Restart restart, Observer observer, RunningJob job, List<Stri
 
     private void copyRecords() throws IOException, StepFailedException, InterruptedException {
         String source = job.mark(Mark.SOURCE).orElseThrow();
-        job.once(CommandName.PACK_RECORDS, source);
+        // all copies come first, so that a job that takes over can pack an unchanged home again
         for (String node : nodes) {
-            if (!node.equals(source)) {
+            if (!node.equals(source) && !job.hasRun(CommandName.UNPACK_RECORDS, node)) {
+                job.once(CommandName.PACK_RECORDS, source);
                 job.once(CommandName.UNPACK_RECORDS, node);
             }
+        }
+        for (String node : nodes) {
             job.once(CommandName.PREPARE_NACOS1, node);
         }
     }
@@ -68,10 +73,10 @@ record Restoration(Restart restart, Observer observer, RunningJob job, List<Stri
         ManagedServer nacos = ManagedServer.NACOS_1;
         for (String node : nodes) {
             // until all have changed their raft, Nacos 1.4 can acknowledge a write that failed
-            restart.fence().restrict(node, TrafficControl.Access.PEERS);
+            restart.barrier().restrict(node, TrafficControl.Access.PEERS);
             job.start(nacos.start(), nacos.stop(), node, nacos.answersAt(observer, node));
         }
-        restart.fence().renew();
+        restart.barrier().renew();
         for (String node : nodes) {
             job.awaitStart(nacos.start(), node, nacos.answersAt(observer, node));
         }
@@ -95,7 +100,7 @@ record Restoration(Restart restart, Observer observer, RunningJob job, List<Stri
 
     private void admitClients() throws StepFailedException, InterruptedException {
         for (String node : nodes) {
-            restart.fence().open(node);
+            restart.barrier().open(node);
         }
         restart.watcher().expect(Expectation.CALM);
     }

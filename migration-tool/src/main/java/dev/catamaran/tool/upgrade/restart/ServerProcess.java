@@ -13,22 +13,18 @@ import java.util.List;
 /** Stops and starts the server's process. */
 final class ServerProcess {
 
-    static final Action STOP =
-            Action.untilStarted(
-                    "stop",
-                    restart -> {
-                        stop(restart, restart.facts().leaving(), restart.node());
-                        restart.settings().serverStopped(restart.node());
-                    });
-
-    static final Action START = Action.untilStarted("start", ServerProcess::start);
-
     static final Action AWAIT_ANSWER =
-            Action.untilStarted("await-answer", ServerProcess::awaitAnswer);
+            Action.unlessStarted("await-answer", ServerProcess::awaitAnswer);
 
     /** From now on, the server may have taken its home over and acknowledged writes. */
     static final Action NOTE_ANSWER =
-            Action.always("note-answer", restart -> restart.job().set(Mark.ANSWERED));
+            Action.always(
+                            "note-answer",
+                            restart -> {
+                                restart.job().set(Mark.ANSWERED);
+                                restart.job().share();
+                            })
+                    .writing(Mark.ANSWERED);
 
     static final Action FOLLOW =
             Action.always(
@@ -40,6 +36,20 @@ final class ServerProcess {
                     });
 
     private ServerProcess() {}
+
+    /** The stop and the start have the names of their commands. */
+    static Action stopOf(ManagedServer server) {
+        return Action.unlessStarted(
+                server.stop().key(),
+                restart -> {
+                    stop(restart, server, restart.node());
+                    restart.settings().serverStopped(restart.node());
+                });
+    }
+
+    static Action startOf(ManagedServer server) {
+        return Action.unlessStarted(server.start().key(), ServerProcess::start);
+    }
 
     /** Stops a server, and waits until it no longer answers. */
     static void stop(Restart restart, ManagedServer server, String address)
@@ -67,7 +77,7 @@ final class ServerProcess {
         ManagedServer server = restart.facts().coming();
         restart.job().start(server.start(), server.stop(), restart.node(), answers(restart));
         // a new container or pod has no rules yet
-        restart.fence().renew();
+        restart.barrier().renew();
         restart.watcher().alarm().follow(server.start(), restart.node());
     }
 

@@ -39,32 +39,37 @@ final class SingleServerData {
 
     /** For Nacos 1.3.1 and 1.3.2, whose files lack the records. */
     static final Action SAVE_RECORDS =
-            Action.untilStopped("save-records", SingleServerData::saveBeforeUpgrade);
+            Action.unlessStopped("save-records", SingleServerData::saveBeforeUpgrade)
+                    .writing(Mark.RECORDS_SAVED);
 
     static final Action TRY_SAVE_RECORDS =
             Action.whileServing("save-records", SingleServerData::saveBeforeReturn)
                     .orWarn(
                             restart ->
                                     "the records that return from the server's files cannot be"
-                                            + " verified");
+                                            + " verified")
+                    .writing(Mark.RECORDS_SAVED, Mark.LAST_WRITE);
 
     static final Action SAVE_CONTENT =
-            Action.untilStopped("save-content", SingleServerData::saveContent);
+            Action.unlessStopped("save-content", SingleServerData::saveContent)
+                    .writing(Mark.LOST_CONTENT);
 
     /** The database of a server that has never worked may be the fault. */
     static final Action RETURN_DERBY =
-            Action.untilStarted(
-                    CommandName.RETURN_DERBY.key(),
-                    restart -> {
-                        RunningJob job = restart.job();
-                        if ((job.has(Mark.CARRYING) || wasUpgraded(job))
-                                && !job.has(Mark.LOST_CONTENT)) {
-                            restart.once(CommandName.RETURN_DERBY);
-                        }
-                    });
+            Action.unlessStarted(
+                            CommandName.RETURN_DERBY.key(),
+                            restart -> {
+                                RunningJob job = restart.job();
+                                if ((job.has(Mark.RECORDS_SAVED) || wasUpgraded(job))
+                                        && !job.has(Mark.LOST_CONTENT)) {
+                                    restart.once(CommandName.RETURN_DERBY);
+                                }
+                            })
+                    .reading(Mark.RECORDS_SAVED, Mark.LOST_CONTENT);
 
     static final Action RETURN_RECORDS =
-            Action.untilStarted(CommandName.RETURN_RECORDS.key(), SingleServerData::returnRecords);
+            Action.unlessStarted(CommandName.RETURN_RECORDS.key(), SingleServerData::returnRecords)
+                    .writing(Mark.CANNOT_RETURN_RECORDS);
 
     /** A target that has never answered over HTTP may still have taken writes over gRPC. */
     static final Action TRY_RETURN_RECORDS =
@@ -72,7 +77,9 @@ final class SingleServerData {
                     restart -> "any write that the target took during its start stays in its data");
 
     static final Action VERIFY_RECORDS =
-            Action.always("verify-records", SingleServerData::verifyRecords);
+            Action.always("verify-records", SingleServerData::verifyRecords)
+                    .reading(Mark.RECORDS_SAVED, Mark.LAST_WRITE)
+                    .writing(Mark.RECORDS_SAVED);
 
     /** The old home may still have the lock of the job that stopped its server. */
     static final Action RELEASE_OLD_JOB =
@@ -89,7 +96,7 @@ final class SingleServerData {
 
     private static void saveRecords(RunningJob job, String node, Inventory now) throws IOException {
         job.store().saveCarried(now.records(), node);
-        job.set(Mark.CARRYING);
+        job.set(Mark.RECORDS_SAVED);
     }
 
     private static void saveBeforeUpgrade(Restart restart)
@@ -115,10 +122,10 @@ final class SingleServerData {
      */
     static boolean saveHalfStarted(Observer observer, RunningJob job, Gate gate, String node)
             throws IOException, InterruptedException {
-        if (job.has(Mark.UNDO_CARRIES)
+        if (job.has(Mark.UNDO_KEEPS_WRITES)
                 || job.step().kind() != Step.Kind.REPLACE
                 || !job.mark(Mark.UNDOING).orElse("").contains(StartupProgress.HALF_STARTED)) {
-            return job.has(Mark.UNDO_CARRIES);
+            return job.has(Mark.UNDO_KEEPS_WRITES);
         }
         String target = "Nacos " + job.step().to();
         try {
@@ -136,7 +143,7 @@ final class SingleServerData {
             observer.warn(target + " cannot be read: " + unreadable.getMessage());
             return false;
         }
-        job.set(Mark.UNDO_CARRIES);
+        job.set(Mark.UNDO_KEEPS_WRITES);
         return true;
     }
 
@@ -179,7 +186,7 @@ final class SingleServerData {
             throws IOException, StepFailedException, InterruptedException {
         // the old server may have taken newer writes since
         if (restart.job().hasBegun(CommandName.START_OLD, restart.node())
-                || restart.job().has(Mark.RECORDS_LEFT)) {
+                || restart.job().has(Mark.CANNOT_RETURN_RECORDS)) {
             return;
         }
         try {
@@ -189,7 +196,7 @@ final class SingleServerData {
                 throw failed;
             }
             restart.warn("the node has an earlier Catamaran, which cannot return records");
-            restart.job().set(Mark.RECORDS_LEFT);
+            restart.job().set(Mark.CANNOT_RETURN_RECORDS);
         }
     }
 
@@ -199,7 +206,7 @@ final class SingleServerData {
         RunningJob job = restart.job();
         Observer observer = restart.observer();
         String node = restart.node();
-        if (!job.has(Mark.CARRYING)) {
+        if (!job.has(Mark.RECORDS_SAVED)) {
             return;
         }
         boolean startsEmpty =
@@ -217,23 +224,27 @@ final class SingleServerData {
                 || !job.hasRun(CommandName.RETURN_RECORDS, node)
                 || !observer.poll(node + " to show the returned records", READ_LIMIT, returned)
                         .isEmpty()) {
-            RegistryTable wanted = job.store().carried();
+            // a job that has taken over lacks the reading, and can only report the loss
+            Optional<RegistryTable> saved = job.store().carried();
             // what a server that starts empty has, its clients have written since
             RegistryTable now =
                     startsEmpty ? RegistryTable.EMPTY : observer.inventory(node).records();
+            RegistryTable wanted = saved.orElse(now);
             Observer.Action write =
                     () -> {
-                        observer.cluster()
+                        restart.job()
+                                .cluster()
                                 .swaps()
                                 .write(node, RecordChanges.ofInstances(now, wanted));
-                        observer.cluster()
+                        restart.job()
+                                .cluster()
                                 .swaps()
                                 .write(node, RecordChanges.ofSettings(now, wanted));
                     };
-            observer.perform(node + " to take the records", write);
+            restart.job().perform(node + " to take the records", write);
             restart.gate().content(restart.step()).recordDifferences(node, List.of(NOT_RETURNED));
         }
-        job.clear(Mark.CARRYING);
+        job.clear(Mark.RECORDS_SAVED);
     }
 
     private static void removeOldLock(Restart restart)
@@ -242,6 +253,6 @@ final class SingleServerData {
         String release = restart.cluster().node(node).version();
         restart.job().update(progress -> progress.withReleases(release, restart.step().to()));
         Observer.Action remove = () -> restart.cluster().remove(node, Canary.LOCK);
-        restart.observer().perform("the old lock to be removed", remove);
+        restart.job().perform("the old lock to be removed", remove);
     }
 }

@@ -19,13 +19,13 @@ import java.util.Optional;
 final class UndoGuard {
 
     static final Action REQUIRE_RETURN =
-            Action.untilStarted("require-return", UndoGuard::requireReturn);
+            Action.unlessStarted("require-return", UndoGuard::requireReturn).reading(Mark.ANSWERED);
 
     /**
      * The only server that can lead needs its own raft log, which this command would move aside.
      */
     static final Action PREPARE_NACOS1 =
-            Action.untilStarted(
+            Action.unlessStarted(
                     "prepare-nacos1-unless-leader",
                     restart -> {
                         if (!restart.job().hasBegun(CommandName.START_NACOS1, restart.node())

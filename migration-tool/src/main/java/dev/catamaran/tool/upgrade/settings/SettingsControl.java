@@ -45,6 +45,11 @@ public interface SettingsControl {
         return Result.UNSUPPORTED;
     }
 
+    /** Whether {@link #set} has given this server's process a value that is still in force. */
+    default boolean hasTemporarySettings(String address) throws IOException, InterruptedException {
+        return false;
+    }
+
     /** Starts or stops one of the {@link ConfigReloaders}. */
     default Result switchConfigReloader(String address, String contextPath, boolean on)
             throws IOException, InterruptedException {

@@ -11,6 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * The temporary settings of one run. Each is journaled before it is set, so that a later run can
@@ -45,6 +46,11 @@ public final class TemporarySettings {
 
     private static String entry(TemporarySetting setting, String address) {
         return PREFIX + setting.key + " at " + address;
+    }
+
+    /** The journal's entries for a server that may have any temporary value. */
+    public static List<String> entriesOf(String address) {
+        return Stream.of(TemporarySetting.values()).map(one -> entry(one, address)).toList();
     }
 
     /** The servers that may have the temporary value. */

@@ -108,6 +108,13 @@ public final class PacketFilter implements TrafficControl {
     }
 
     @Override
+    public boolean isRestricted(String address) throws IOException, InterruptedException {
+        return file.packetFilter()
+                && !probe(address).equals(NO_FILTER)
+                && balancersAt(address).words().contains("rules=present");
+    }
+
+    @Override
     public boolean canDelayWrites(String address) {
         // the rules that isolate a server would also silence another one on its host
         return file.delayWrites()

@@ -4,9 +4,11 @@ import dev.catamaran.tool.upgrade.platform.Resources;
 import dev.catamaran.tool.upgrade.settings.SettingsControl;
 import dev.catamaran.tool.upgrade.settings.TemporarySetting;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Changes the settings of running servers with the scripts in {@code settings}. */
 public abstract class ScriptedSettings implements SettingsControl {
@@ -51,6 +53,13 @@ public abstract class ScriptedSettings implements SettingsControl {
     public Result probe(String address, TemporarySetting setting)
             throws IOException, InterruptedException {
         return change(address, setting, "probe", 0);
+    }
+
+    @Override
+    public boolean hasTemporarySettings(String address) throws IOException, InterruptedException {
+        List<String> arguments = new ArrayList<>(List.of("find_temporary"));
+        Stream.of(TemporarySetting.values()).forEach(setting -> arguments.add(setting.key));
+        return call(address, arguments.toArray(String[]::new)) == Result.RELOADED;
     }
 
     private Result change(String address, TemporarySetting setting, String value, long leaseSeconds)

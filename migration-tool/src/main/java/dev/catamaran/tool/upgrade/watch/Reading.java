@@ -80,9 +80,9 @@ public record Reading(List<NodeReading> nodes, Map<String, Set<String>> unedited
     }
 
     /** The part that clients can see while these nodes refuse them. */
-    public Reading without(Set<String> fenced) {
+    public Reading without(Set<String> addresses) {
         return new Reading(
-                nodes.stream().filter(node -> !fenced.contains(node.address())).toList());
+                nodes.stream().filter(node -> !addresses.contains(node.address())).toList());
     }
 
     /** The same reading for clients whose naming writes were delayed, and so did not fail. */

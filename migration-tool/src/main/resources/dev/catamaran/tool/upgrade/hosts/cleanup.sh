@@ -8,7 +8,7 @@ leftover_files() {
     [ -e "$dir/.catamaran-dir" ] || return 0
     # the old Nacos of a separate home is started from its saved command line
     [ "$layout" = in-place ] || process=OLD_RELEASE
-    printf 'PROGRAMS %s\n' "$dir"/{catamaran,java,tmp,trial,logs,journal*,listen,member.lock,.cache,*.pid}
+    printf 'PROGRAMS %s\n' "$dir"/{catamaran,java,tmp,trial,logs,journal*,progress.json*,listen,member.lock,.cache,*.pid}
     [ ! -e "$home/java-17/.catamaran-stamp" ] || echo "PROGRAMS $home/java-17"
     printf 'SECRETS %s\n' "$dir"/{settings.json,secret-seed,companion,restarted}
     echo "$process $dir/nacos1"

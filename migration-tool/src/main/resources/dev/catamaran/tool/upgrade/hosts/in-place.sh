@@ -76,7 +76,7 @@ member_script() {
         'echo $! >catamaran.pid || true'
 }
 
-start_member() {
+start_catamaran() {
     as_user mkdir -p "$dir/logs" "$dir/tmp"
     write_stub "$(member_script "$dir")"
     if [ "$unit" = none ]; then as_server nacos1 setsid sh "$home/$SCRIPT" </dev/null; else start_unit catamaran; fi
@@ -85,7 +85,7 @@ start_member() {
 
 start_trial_member() { as_server nacos1 "$@" setsid sh -c "$(member_script "$work")" </dev/null; }
 
-stop_member() {
+stop_catamaran() {
     refuse_starts
     [ "$unit" = none ] || stop_unit "$unit"
     end_processes "$(pids_of catamaran)"
@@ -150,7 +150,7 @@ put_back() {
 }
 
 # Without a unit, the script is released only once its server runs, or a watchdog could start a second.
-start_later() {
+start_new() {
     if [ "$unit" != none ]; then
         allow_nacos
         start_unit "$1"
@@ -162,20 +162,20 @@ start_later() {
     allow_nacos
 }
 
-stop_later() {
+stop_new() {
     [ -z "$(pids_of nacos1)" ] || way_back "$1"
-    stop_earlier
+    stop_old
 }
 
-start_earlier() {
+start_old() {
     [ "$unit" = none ] || allow_nacos
     start_saved nacos1 "$2"
     allow_nacos
 }
 
-stop_earlier() {
+stop_old() {
     refuse_starts
-    stop_nacos restarted "$unit"
+    stop_nacos nacos1 "$unit" keep-enabled
 }
 
 # Gives a running server its start script back.

@@ -10,7 +10,7 @@ beside_server() {
         [ -z "$pid" ] || break
     done
     [ -n "$pid" ] || folder=$home
-    as_user bash -euc "$(declare -f processes_named remove_temporary_line reload_with change_live \
+    as_user bash -euc "$(declare -f processes_named remove_temporary_line reload_with change_live find_temporary \
         request_reload reload_after_announcements switch_reloader)"'
         cd "$0"; "$@"' "$folder" "$1" "${pid:-0}" "${@:2}" </dev/null
 }

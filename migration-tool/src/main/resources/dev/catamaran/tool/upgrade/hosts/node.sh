@@ -75,6 +75,7 @@ catamaran_stamp() {
 main() {
     case $1 in
     discover | facts | ports | log-if-ended | boot | leftovers | way-back | saved-release | secret-file | copied-java) ;;
+    save-progress | read-progress) ;;
     *) await_earlier_action ;;
     esac
     (

@@ -73,6 +73,18 @@ secret_seed() {
         printf seed=; cat "$0"' "$dir/secret-seed" "$1"
 }
 
+# Keeps the line on standard input for a driver that takes the job over; without one, removes it.
+save_progress() {
+    local json
+    json=$(cat)
+    [ -n "$json" ] || { as_user rm -f "$dir/progress.json"; return; }
+    as_user test -e "$dir/.catamaran-dir" || make_dir
+    printf '%s\n' "$json" | as_user sh -ec 'dd of="$0.$$" conv=fsync status=none || { rm -f "$0.$$"; exit 1; }
+        mv "$0.$$" "$0"' "$dir/progress.json"
+}
+
+read_progress() { as_user sh -c '[ ! -e "$0" ] || sed s/^/progress=/ "$0"' "$dir/progress.json"; }
+
 schema() { catamaran schema "$@" --home "$home"; }
 
 dump_database() {

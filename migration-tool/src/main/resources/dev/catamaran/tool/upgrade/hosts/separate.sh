@@ -2,7 +2,7 @@
 # A start takes the server's name and a variable, and a stop takes the name.
 # shellcheck shell=bash disable=SC2154,SC2016
 
-start_member() {
+start_catamaran() {
     member_command
     start_own catamaran "${words[@]}"
 }
@@ -12,20 +12,20 @@ start_trial_member() {
     unit=none start_own catamaran "$@" "${words[@]}"
 }
 
-stop_member() { stop_own catamaran; }
+stop_catamaran() { stop_own catamaran; }
 
-start_later() { start_own "$1" /bin/bash "$(home_of "$1")/$SCRIPT" -m "$mode"; }
+start_new() { start_own "$1" /bin/bash "$(home_of "$1")/$SCRIPT" -m "$mode"; }
 
-stop_later() { stop_nacos "$1" "$1$suffix"; }
+stop_new() { stop_nacos "$1" "$1$suffix"; }
 
-start_earlier() {
-    [ "$(old_server "$1")" = nacos1 ] || { start_later "$1"; return; }
+start_old() {
+    [ "$(old_server "$1")" = nacos1 ] || { start_new "$1"; return; }
     if [ "$unit" != none ] && as_user test -e "$dir/nacos1/was-enabled"; then enable_unit "$unit"; fi
     start_saved nacos1 "$2"
 }
 
-stop_earlier() {
-    if [ "$(old_server "$1")" = nacos1 ]; then stop_nacos nacos1 "$unit"; else stop_later "$1"; fi
+stop_old() {
+    if [ "$(old_server "$1")" = nacos1 ]; then stop_nacos nacos1 "$unit"; else stop_new "$1"; fi
 }
 
 # copy_home EARLIER-SERVER LATER-SERVER

@@ -66,6 +66,12 @@ repair_boot() {
     fi
 }
 
+# Each stop and start has the name of its command. The layouts treat these releases like any other.
+stop_nacos1() { stop_old "$@"; }
+start_nacos1() { start_old "$@"; }
+stop_nacos2() { stop_new "$@"; }
+start_nacos2() { start_new "$@"; }
+
 stop_own() {
     if is_own_unit "$1$suffix"; then
         disable_for_stop "$1$suffix"
@@ -75,7 +81,7 @@ stop_own() {
     end_processes "$(pids_of "$1")"
 }
 
-# stop_nacos SERVER UNIT. Nacos closes its port and its raft at once, and then waits half a minute for
+# stop_nacos SERVER UNIT [keep-enabled]. Nacos closes its port and its raft at once, and then waits half a minute for
 # idle thread pools. That would be most of a gap, so it gets two seconds after the port has closed.
 stop_nacos() {
     local pids pid state own=$2 deadline=$((SECONDS + 60))
@@ -85,7 +91,7 @@ stop_nacos() {
         for pid in $pids; do as_user kill "$pid" || true; done
     else
         state=$(boot_state "$own")
-        if [ "$1" != restarted ] && [[ $state = enabled* ]]; then
+        if [ -z "${3:-}" ] && [[ $state = enabled* ]]; then
             [ "$1" != nacos1 ] || as_user touch "$dir/nacos1/was-enabled"
             disable_for_stop "$own"
         fi
@@ -169,7 +175,7 @@ stop_same() {
     [ "$pid" = found ] || [ -z "$(sockets 0A)" ] ||
         fail "the running Nacos has another home or unit than the file says. Write a new file with catamaran upgrade init"
     choose_restarted
-    stop_nacos restarted "$unit"
+    stop_nacos restarted "$unit" keep-enabled
 }
 
 # start_same SERVER VARIABLE. The saved command line would ignore an edit of catamaran.env.

@@ -28,9 +28,19 @@ change_live() {
     if (($4 > 0)); then
         setsid bash -euc "$(declare -f processes_named remove_temporary_line reload_with change_live)"'
             sleep "$1"; change_live "${@:2}"' "$timer" "$4" "$1" "$2" "$5" 0 "$5" >/dev/null 2>&1 8<&- &
+    elif [ "$3" != "$5" ]; then
+        # Nacos does not show the value, so this process stands for it until the server ends.
+        setsid bash -c 'cd /; while [ -d "/proc/$1" ]; do sleep 5; done' "$timer" "$1" >/dev/null 2>&1 8<&- &
     fi
     reload_with "$2=$3"
     for timer in $earlier; do kill "$timer" 2>/dev/null || true; done
+}
+
+# find_temporary PID KEY...: whether one of these keys has a temporary value.
+find_temporary() {
+    local key result=POSSIBLE
+    for key in "${@:2}"; do [ -z "$(processes_named "catamaran-lease-$1-$key")" ] || result=RELOADED; done
+    echo "result=$result"
 }
 
 # Prints the IDs of the background scripts of this name, which is their fourth argument.

@@ -5,7 +5,7 @@
 #   action       who may call: everyone, peers, http_peers, driver, starting or isolated
 #                delay drops clients' naming writes, which TCP then sends again
 #                proxy keeps this machine's proxies from the server, which may run elsewhere
-#                probe changes nothing, and also prints the load balancers that it sees
+#                probe changes nothing, and also prints the load balancers and its own rules that it sees
 #   name         of the table or chain
 #   address      the server's IP address in the member list; empty to filter all addresses
 #   port         its HTTP port; gRPC clients use the one 1000 above it, and servers the next
@@ -221,7 +221,8 @@ else
     exit
 fi
 case $action in
-probe) program+=" $(balancers 2>/dev/null | sort -u | tr '\n' ' ' || true)" ;;
+probe) program+=" $(balancers 2>/dev/null | sort -u | tr '\n' ' ' || true)"
+    ! grep -qE "\b$name(_delay|_to[0-9]+)?\b" <<<"$present" || program+=' rules=present' ;;
 everyone) ! grep -qw "$name" <<<"$present" ;;
 *) grep -qw "$name" <<<"$present" ;;
 esac || { echo "$program did not take the change of $name" >&2 && exit 1; }

@@ -16,7 +16,7 @@ class HostsInPlaceScenarioTest extends HostsScenarios {
     void anUndoRepeatsTheFailedStopOfAServerThatHangs() throws Exception {
         survives(
                 Kind.KILL_SCRIPT,
-                "stop-catamaran 127.0.0.1: 127.0.0.1 stop-member #1",
+                "stop-catamaran 127.0.0.1: 127.0.0.1 stop-catamaran #1",
                 1,
                 Way.STAGED,
                 Direction.UNDO,

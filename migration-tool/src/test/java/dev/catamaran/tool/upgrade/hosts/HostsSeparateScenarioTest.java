@@ -16,10 +16,7 @@ class HostsSeparateScenarioTest extends HostsScenarios {
     @Test
     void aRollbackRestoresTheEditsThatAKilledRunHadNotSetAgain() throws Exception {
         survivesKillAfter(
-                "start-new 127.0.0.1: 127.0.0.1 start-later #1",
-                Way.SINGLE,
-                Direction.FORWARD,
-                true);
+                "start-new 127.0.0.1: 127.0.0.1 start-new #1", Way.SINGLE, Direction.FORWARD, true);
     }
 
     @Test
@@ -30,7 +27,7 @@ class HostsSeparateScenarioTest extends HostsScenarios {
     void aRollbackEnablesTheUnitThatAKilledStopHasDisabled() throws Exception {
         survives(
                 Kind.KILL_SCRIPT,
-                "stop-old 127.0.0.1: 127.0.0.1 stop-earlier #1",
+                "stop-old 127.0.0.1: 127.0.0.1 stop-old #1",
                 2,
                 Way.SINGLE,
                 Direction.FORWARD,

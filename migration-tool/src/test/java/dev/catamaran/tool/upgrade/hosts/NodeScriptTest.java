@@ -108,11 +108,11 @@ class NodeScriptTest {
     void aLinkedUnitSurvivesItsStopAndIsEnabledAgain() throws Exception {
         prepare("mv $units/nacos.service nacos; ln -s $home/nacos.service $units");
         for (int repeat = 0; repeat < 2; repeat++) {
-            prepare(action("stop-earlier nacos1"));
+            prepare(action("stop-old nacos1"));
             assertThat(root.resolve(UNITS + "nacos.service")).isSymbolicLink();
             assertThat(root.resolve(UNITS + "a.wants")).isEmptyDirectory();
         }
-        prepare(action("start-earlier nacos1 ''"));
+        prepare(action("start-old nacos1 ''"));
         assertThat(root.resolve(UNITS + "a.wants/nacos.service")).exists();
     }
 
@@ -124,7 +124,7 @@ class NodeScriptTest {
     })
     void noServerStopsUnlessItsUnitIsSeenToBeDisabled(String fault, String message)
             throws Exception {
-        CommandProcess.Output output = bash(fault + "; " + action("stop-earlier nacos1"));
+        CommandProcess.Output output = bash(fault + "; " + action("stop-old nacos1"));
         assertThat(output.exitCode()).isOne();
         assertThat(output.error()).contains(message);
         assertThat(root.resolve("stops")).doesNotExist();
@@ -138,14 +138,14 @@ class NodeScriptTest {
         assertThat(bash(action("boot")).out())
                 .contains("unit.catamaran=enabled inactive", "unit.nacos=enabled");
         prepare("chmod 0 $units/catamaran.service");
-        assertThat(bash(action("stop-member")).error())
+        assertThat(bash(action("stop-catamaran")).error())
                 .contains("catamaran.service cannot be read");
         assertThat(bash(action("boot")).exitCode()).isOne();
     }
 
     @Test
     void aVariableReachesOneStartOfTheOperatorsUnit() throws Exception {
-        assertThat(bash(action("start-earlier nacos-2.2.3 A=b")).out()).contains("Environment=A=b");
+        assertThat(bash(action("start-old nacos-2.2.3 A=b")).out()).contains("Environment=A=b");
         assertThat(root.resolve("run/systemd/system/nacos.service.d")).isEmptyDirectory();
     }
 
@@ -153,9 +153,9 @@ class NodeScriptTest {
     void aRepeatedActionWaitsForTheEarlierOne() throws Exception {
         prepare(
                 "slow=0.2; "
-                        + action("stop-earlier nacos1")
+                        + action("stop-old nacos1")
                         + " & "
-                        + action("stop-earlier nacos1")
+                        + action("stop-old nacos1")
                         + "; wait");
         assertThat(root.resolve("stops")).hasContent("begins\nends\n".repeat(4));
     }
@@ -270,7 +270,7 @@ class NodeScriptTest {
     }
 
     private void undo() throws Exception {
-        inPlace("stop-later nacos-2.5.1", "put-back nacos-2.5.1 upgrade", "start-earlier nacos1");
+        inPlace("stop-new nacos-2.5.1", "put-back nacos-2.5.1 upgrade", "start-old nacos1");
     }
 
     private void assertStarts(String... servers) {
@@ -296,9 +296,9 @@ class NodeScriptTest {
                         + " %T@\\n"
                         + "' | sort";
         String before = bash(listing).out();
-        inPlace("stop-earlier", INSTALL);
+        inPlace("stop-old", INSTALL);
         assertThat(bash("nacos/bin/startup.sh").error()).contains("is replacing this server");
-        inPlace("start-later nacos-2.5.1");
+        inPlace("start-new nacos-2.5.1");
         assertStarts("old given", "new cluster");
         assertThat(root.resolve("etc/own.properties")).hasContent("new");
         undo();
@@ -309,17 +309,17 @@ class NodeScriptTest {
     @Test
     void theOperatorsScriptStartsOneMemberAndLaterTheTargetWithoutCatamaran() throws Exception {
         startBareHome();
-        inPlace("stop-earlier nacos1", "start-member");
+        inPlace("stop-old nacos1", "start-catamaran");
         prepare("nacos/bin/startup.sh");
         assertThat(bash(IN_PLACE + action("leftovers")).exitCode()).isOne();
-        inPlace("stop-member", "install-release nacos2 8", "start-later nacos2");
+        inPlace("stop-catamaran", "install-release nacos2 8", "start-new nacos2");
         assertStarts("old given", "member", "new cluster");
 
         prepare(IN_PLACE + action("way-back nacos2"));
         cleanUp(IN_PLACE, Set.of(Cleanup.Kind.PROGRAMS, Cleanup.Kind.SECRETS));
         assertThat(root.resolve("upgrade").toFile().list())
                 .containsOnly(".catamaran-dir", "backup", "before-2");
-        assertThat(bash(IN_PLACE + action("stop-later nacos2")).error())
+        assertThat(bash(IN_PLACE + action("stop-new nacos2")).error())
                 .contains("has been cleaned up");
         cleanUp(IN_PLACE, Set.of(Cleanup.Kind.values()));
         assertThat(root.toFile().list()).doesNotContain("upgrade", "nacos-2");
@@ -332,7 +332,7 @@ class NodeScriptTest {
     @Test
     void aCompanionWithoutAUnitComesBackWithItsMember() throws Exception {
         startBareHome();
-        inPlace("start-companion", "stop-earlier nacos1", "start-member");
+        inPlace("start-companion", "stop-old nacos1", "start-catamaran");
         assertStarts("old given", "companion", "member");
         prepare(
                 "kill $(cat upgrade/*.pid); flock upgrade/member.lock true; : >starts;"
@@ -352,7 +352,7 @@ class NodeScriptTest {
                         + "echo ' export JAVA_HOME=/System/Library/for-macos'"
                         + " >>nacos/bin/startup.sh");
         assertStarts("old given 0022");
-        inPlace("back-up nacos1", "stop-earlier", INSTALL, "start-later nacos-2.5.1");
+        inPlace("back-up nacos1", "stop-old", INSTALL, "start-new nacos-2.5.1");
         assertThat(root.resolve("nacos/bin/startup.sh"))
                 .content()
                 .contains("JAVA_HOME=${JAVA_HOME:-");
@@ -377,7 +377,7 @@ class NodeScriptTest {
     void aStartScriptThatWouldNotBringNacosBackIsReportedAndRepaired() throws Exception {
         startBareHome();
         assertThat(bash(IN_PLACE + action("boot")).out()).isEmpty();
-        prepare(IN_PLACE + action("stop-member"));
+        prepare(IN_PLACE + action("stop-catamaran"));
         assertThat(bash(IN_PLACE + action("boot")).out()).contains("script-refuses=1");
         prepare(
                 IN_PLACE
@@ -389,7 +389,7 @@ class NodeScriptTest {
     @Test
     void aFileThatCannotBeReplacedDoesNotKeepTheOldReleaseFromReturning() throws Exception {
         startBareHome();
-        inPlace("stop-earlier");
+        inPlace("stop-old");
         assertThat(bash(IN_PLACE + "chmod 500 etc; " + action(INSTALL)).exitCode()).isOne();
         undo();
         assertStarts("old given", "old given");
@@ -458,8 +458,8 @@ class NodeScriptTest {
     @Test
     void aMemberGetsItsUpstreamWithoutQuotes() throws Exception {
         startBareHome();
-        inPlace("stop-earlier");
-        prepare(IN_PLACE + "companion=127.0.0.1:2; " + action("start-member"));
+        inPlace("stop-old");
+        prepare(IN_PLACE + "companion=127.0.0.1:2; " + action("start-catamaran"));
         assertThat(Files.readAllLines(root.resolve("arguments")))
                 .endsWith("--set", "catamaran.config.upstream=http://127.0.0.1:2");
     }
@@ -518,7 +518,7 @@ class NodeScriptTest {
     void aCopyThatRunsOutOfRoomIsRemoved() throws Exception {
         startBareHome();
         prepare("seq 100000 >nacos-2/target/nacos-server.jar");
-        inPlace("stop-earlier");
+        inPlace("stop-old");
         assertThat(bash(IN_PLACE + "ulimit -c 0 -f 100; " + action(INSTALL)).exitCode())
                 .isNotZero();
         assertThat(root.resolve("nacos/target").toFile().list()).containsOnly("nacos-server.jar");
@@ -541,7 +541,7 @@ class NodeScriptTest {
     void aRestartWithoutAUnitObeysAnEditOfTheVariables() throws Exception {
         prepare(BARE_HOME.replace(" $3", " $3 $ADDED"));
         assertStarts("old given");
-        inPlace("back-up nacos1", "stop-earlier", INSTALL, "start-later nacos-2.5.1");
+        inPlace("back-up nacos1", "stop-old", INSTALL, "start-new nacos-2.5.1");
         prepare("echo ADDED=edit >>nacos/conf/catamaran.env");
         inPlace("stop-same nacos-2.5.1", "start-same nacos-2.5.1");
         assertStarts("old given", "new cluster", "new cluster edit");
@@ -557,7 +557,7 @@ class NodeScriptTest {
                 .asString()
                 .contains("may open 2000 files", "only 1000");
         assertThat(HostFindings.ofSuccessor(HOST, facts, Set.of("open-files"))).isEmpty();
-        inPlace("back-up nacos1", "stop-earlier", INSTALL, "start-later nacos-2.5.1");
+        inPlace("back-up nacos1", "stop-old", INSTALL, "start-new nacos-2.5.1");
         assertThat(root.resolve("nacos/bin/startup.sh")).content().contains("ulimit -n 2000");
     }
 
@@ -579,7 +579,7 @@ class NodeScriptTest {
         prepare(
                 "chmod 644 etc/own.properties; echo '# catamaran: a secret was added'"
                         + " >>nacos-2/conf/application.properties");
-        inPlace("stop-earlier", INSTALL);
+        inPlace("stop-old", INSTALL);
         assertThat(bash("stat -c %a etc/own.properties").out()).isEqualTo("640\n");
         assertThat(secretFileNote()).contains("Nobody but");
         prepare("chmod o+r etc/own.properties");
@@ -612,7 +612,7 @@ class NodeScriptTest {
     void theTargetsPluginsComeAndGoWithIt() throws Exception {
         startBareHome();
         prepare("mkdir nacos-2/plugins; echo new >nacos-2/plugins/a.jar");
-        inPlace("stop-earlier", INSTALL);
+        inPlace("stop-old", INSTALL);
         assertThat(root.resolve("nacos/plugins/a.jar")).hasContent("new");
         undo();
         assertThat(root.resolve("nacos/plugins/a.jar")).doesNotExist();
@@ -638,7 +638,7 @@ class NodeScriptTest {
             Files.setAttribute(file, "unix:uid", owner.getValue());
             Files.setAttribute(file, "user:label", new byte[] {7});
         }
-        inPlace("stop-earlier", INSTALL, "start-later nacos-2.5.1");
+        inPlace("stop-old", INSTALL, "start-new nacos-2.5.1");
         assertAttributes(owners);
         undo();
         assertAttributes(owners);
@@ -669,7 +669,7 @@ class NodeScriptTest {
                 "mkdir nacos/plugins nacos-2/plugins; echo old >nacos/plugins/a-1.jar; echo own"
                         + " >nacos/plugins/b.jar; echo new >nacos-2/plugins/a-2.jar; echo"
                         + " plugins/a-1.jar >nacos-2/replaced-plugins");
-        inPlace("stop-earlier", INSTALL, INSTALL);
+        inPlace("stop-old", INSTALL, INSTALL);
         assertThat(root.resolve("nacos/plugins").toFile().list()).containsOnly("a-2.jar", "b.jar");
         undo();
         assertThat(root.resolve("nacos/plugins").toFile().list()).containsOnly("a-1.jar", "b.jar");

@@ -9,6 +9,7 @@ import dev.catamaran.tool.job.Job;
 import dev.catamaran.tool.job.JobState;
 import dev.catamaran.tool.job.Journal;
 import dev.catamaran.tool.job.JournalPlace;
+import dev.catamaran.tool.upgrade.ClusterClient;
 import dev.catamaran.tool.upgrade.Observer;
 import dev.catamaran.tool.upgrade.Platform;
 import dev.catamaran.tool.upgrade.Simulation;
@@ -41,7 +42,12 @@ class UpgradeJobTest {
     private final Platform commands = (Platform) observer.cluster();
 
     private UpgradeJob job() {
-        return new UpgradeJob(observer, folder.resolve("upgrade.yaml"), folder, "catamaran 1");
+        return new UpgradeJob(
+                observer,
+                (ClusterClient) commands,
+                folder.resolve("upgrade.yaml"),
+                folder,
+                "catamaran 1");
     }
 
     private UpgradeJob.Ending run(Journal journal, String until, boolean takeOver, Platform runner)
@@ -50,7 +56,15 @@ class UpgradeJobTest {
         return job().run(
                         journal,
                         unfinished,
-                        job().admission(unfinished, takeOver)
+                        job().admission(
+                                        unfinished,
+                                        takeOver
+                                                ? Optional.of(
+                                                        job().inheritance(
+                                                                        unfinished,
+                                                                        runner,
+                                                                        Set.of()))
+                                                : Optional.empty())
                                 .upgrade((name, address, step) -> {}, Set.of()),
                         jobFolder -> runner,
                         new Driver.Options(
@@ -119,6 +133,7 @@ class UpgradeJobTest {
         UpgradeJob job =
                 new UpgradeJob(
                         new Observer(file, observer.cluster(), observer.ticker(), line -> {}),
+                        (ClusterClient) commands,
                         released,
                         folder,
                         "2");
@@ -144,7 +159,7 @@ class UpgradeJobTest {
                     job.run(
                             journal,
                             unfinished,
-                            job.admission(unfinished, false)
+                            job.admission(unfinished, Optional.empty())
                                     .upgrade((name, address, step) -> {}, Set.of()),
                             jobFolder -> commands,
                             new Driver.Options(
@@ -173,7 +188,7 @@ class UpgradeJobTest {
             String id =
                     journal.create(
                             "upgrade", "anna", "here", new TreeMap<>(Map.of("layout", "in-place")));
-            assertThatThrownBy(() -> job().admission(journal.job(id), false))
+            assertThatThrownBy(() -> job().admission(journal.job(id), Optional.empty()))
                     .hasMessageContaining("layout: in-place");
         }
     }

@@ -146,7 +146,8 @@ class LoginsTest {
         ssh.requireRights(HOST, "nacos", "false");
         dropConnection();
 
-        assertThat(onHost("id -un; cat; env | grep -c 'e[c]ret'").out()).isEqualTo("root\ninput\n0\n");
+        assertThat(onHost("id -un; cat; env | grep -c 'e[c]ret'").out())
+                .isEqualTo("root\ninput\n0\n");
         assertThat(onHost("exit 7").exitCode()).isEqualTo(7);
         assertThat(prompts)
                 .satisfiesExactly(

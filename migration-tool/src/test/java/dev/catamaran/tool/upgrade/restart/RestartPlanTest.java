@@ -2,6 +2,7 @@ package dev.catamaran.tool.upgrade.restart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.catamaran.tool.upgrade.Mark;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
 import dev.catamaran.tool.upgrade.plan.NodeState;
 import dev.catamaran.tool.upgrade.plan.Software;
@@ -13,6 +14,8 @@ import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -60,6 +63,42 @@ class RestartPlanTest {
         assertThat(file)
                 .as("to accept the change, add -Dplans.update=true")
                 .hasContent(text.toString());
+    }
+
+    /** The simulations fail if an action uses a mark that it has not declared. */
+    @ParameterizedTest
+    @MethodSource("files")
+    void noActionReadsAMarkThatOnlyALaterActionWrites(Path file) throws IOException {
+        assertThat(readTooEarly(RestartPlan.of(facts(file)))).isEmpty();
+    }
+
+    @Test
+    void aPlanInTheWrongOrderIsFound() throws IOException {
+        List<String> found = new ArrayList<>();
+        for (Path file : files()) {
+            List<Action> reversed = new ArrayList<>(RestartPlan.of(facts(file)));
+            Collections.reverse(reversed);
+            found.addAll(readTooEarly(reversed));
+        }
+        assertThat(found).anyMatch(problem -> problem.endsWith(Mark.DRAINED.name()));
+    }
+
+    private static List<String> readTooEarly(List<Action> plan) {
+        Set<Mark> unwritten = EnumSet.noneOf(Mark.class);
+        for (Action action : plan) {
+            // an action that reads and writes a mark only clears what an earlier one has set
+            action.writes().stream()
+                    .filter(mark -> !action.reads().contains(mark))
+                    .forEach(unwritten::add);
+        }
+        List<String> problems = new ArrayList<>();
+        for (Action action : plan) {
+            action.reads().stream()
+                    .filter(unwritten::contains)
+                    .forEach(mark -> problems.add(action.name() + " reads " + mark));
+            unwritten.removeAll(action.writes());
+        }
+        return problems;
     }
 
     @Test

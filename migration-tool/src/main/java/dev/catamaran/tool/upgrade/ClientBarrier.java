@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps callers away from servers for as long as this process lives: the platform's rules expire
- * unless they are renewed. A fence that cannot be had costs a warning, never the step.
+ * unless they are renewed. A barrier that cannot be had costs a warning, never the step.
  */
-public final class ClientFence {
+public final class ClientBarrier {
 
     private static final Duration RENEWAL = TrafficControl.TIMEOUT.dividedBy(4);
 
@@ -39,17 +39,17 @@ public final class ClientFence {
     private final Observer observer;
     private final TrafficControl traffic;
 
-    /** Nodes whose fence would keep out the driver too. */
+    /** Nodes whose barrier would keep out the driver too. */
     private final Set<String> unusable = ConcurrentHashMap.newKeySet();
 
     private final Map<String, Access> restricted = new ConcurrentHashMap<>();
-    private final Set<String> fenced = ConcurrentHashMap.newKeySet();
+    private final Set<String> closed = ConcurrentHashMap.newKeySet();
     private @Nullable Runnable stopRenewing;
     private volatile long delayedUntilMs = Long.MIN_VALUE;
     private long retransmittedAtMs;
     private Duration longestWait = Duration.ZERO;
 
-    public ClientFence(Observer observer, TrafficControl traffic) {
+    public ClientBarrier(Observer observer, TrafficControl traffic) {
         this.observer = observer;
         this.traffic = traffic;
     }
@@ -82,19 +82,19 @@ public final class ClientFence {
         restricted.put(node, access);
         try {
             if (traffic.restrict(node, access)) {
-                fenced.add(node);
+                closed.add(node);
                 return true;
             }
         } catch (IOException e) {
             warn(node, String.valueOf(e.getMessage()));
         }
-        fenced.remove(node);
+        closed.remove(node);
         return false;
     }
 
     /** The nodes whose restriction is in force. */
-    public Set<String> fencedNodes() {
-        return Set.copyOf(fenced);
+    public Set<String> closedNodes() {
+        return Set.copyOf(closed);
     }
 
     private void warn(String node, String why) {
@@ -194,6 +194,15 @@ public final class ClientFence {
         }
     }
 
+    /** Removes the rules of a delay that a killed run has left. */
+    public void endDelay() throws InterruptedException {
+        try {
+            traffic.delayWrites(Duration.ZERO);
+        } catch (IOException noFilter) {
+            // such rules expire within seconds, and need a filter at every node
+        }
+    }
+
     private void setDelay(long seconds) {
         try {
             traffic.delayWrites(Duration.ofSeconds(seconds));
@@ -207,11 +216,11 @@ public final class ClientFence {
         }
     }
 
-    /** Admits everyone, also where a killed run has left a fence. */
+    /** Admits everyone, also where a killed run has left a barrier. */
     public void open(String node) throws StepFailedException, InterruptedException {
         boolean wasRestricted;
         synchronized (this) {
-            fenced.remove(node);
+            closed.remove(node);
             wasRestricted = restricted.remove(node) != null;
         }
         if (restricted.isEmpty() && stopRenewing != null) {
@@ -230,17 +239,10 @@ public final class ClientFence {
         }
     }
 
-    /**
-     * Opens every fence of this run. The renewals end first, so a failure leaves rules that expire.
-     */
-    public void openAll() throws StepFailedException, InterruptedException {
-        List<String> nodes;
-        synchronized (this) {
-            nodes = List.copyOf(restricted.keySet());
-            restricted.clear();
-        }
-        for (String node : nodes) {
-            open(node);
-        }
+    /** Ends the renewals, so that the rules expire, and returns the nodes that had them. */
+    public synchronized List<String> stopRenewals() {
+        List<String> nodes = List.copyOf(restricted.keySet());
+        restricted.clear();
+        return nodes;
     }
 }

@@ -1,0 +1,88 @@
+package dev.catamaran.tool.upgrade.driver;
+
+import dev.catamaran.tool.model.UpgradeLock;
+import dev.catamaran.tool.upgrade.JobProgress;
+import dev.catamaran.tool.upgrade.Mark;
+import dev.catamaran.tool.upgrade.Observer;
+import dev.catamaran.tool.upgrade.PlatformInspector;
+import dev.catamaran.tool.upgrade.SharedProgress;
+import dev.catamaran.tool.upgrade.StepFailedException;
+import dev.catamaran.tool.upgrade.file.Way;
+import dev.catamaran.tool.upgrade.plan.Step;
+import dev.catamaran.tool.upgrade.restart.Holds;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * What a run with {@code --take-over} inherits from the job that it replaces.
+ *
+ * @param job that job's progress, if it has begun to start or stop servers and this journal lacks
+ *     it
+ * @param holds the journal's entries for what that job may hold
+ */
+public record Inheritance(Optional<JobProgress> job, List<String> holds) {
+
+    /** Reads the servers and the platform, and changes neither. */
+    public static Inheritance find(
+            Observer observer,
+            PlatformInspector platform,
+            Optional<Admission.Unfinished> own,
+            Set<String> accepted)
+            throws StepFailedException, InterruptedException {
+        String ownId = own.map(Admission.Unfinished::id).orElse("");
+        Optional<JobProgress> job =
+                readShared(observer, platform)
+                        .filter(shared -> !shared.job().equals(ownId))
+                        .map(SharedProgress::progress)
+                        .filter(
+                                progress ->
+                                        hasTouchedServers(progress) && isOpen(progress, observer));
+        List<String> holds = new ArrayList<>();
+        own.ifPresent(unfinished -> holds.addAll(unfinished.progress().paused()));
+        for (UpgradeLock lock : observer.locks()) {
+            if (!lock.isOf(ownId)) {
+                holds.addAll(Holds.OF_DRIVER.adopt(observer, platform, lock, accepted));
+            }
+        }
+        return new Inheritance(job, holds.stream().distinct().sorted().toList());
+    }
+
+    private static Optional<SharedProgress> readShared(
+            Observer observer, PlatformInspector platform)
+            throws StepFailedException, InterruptedException {
+        Optional<String> json =
+                observer.retry(
+                        "the other job's progress", Duration.ofSeconds(10), platform::readProgress);
+        try {
+            return json.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(SharedProgress.parse(json.get()));
+        } catch (IOException e) {
+            observer.warn("the other job's progress cannot be used: " + e.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    /** Until then a new job is the better choice, because it runs the check and the trial again. */
+    private static boolean hasTouchedServers(JobProgress progress) {
+        return progress.rollback()
+                || progress.has(Mark.NODE)
+                || progress.steps().stream()
+                        .limit(progress.done().size() + 1L)
+                        .anyMatch(step -> step.kind() == Step.Kind.COMPANION)
+                || !progress.steps().stream()
+                        .limit(progress.done().size())
+                        .allMatch(Step::onlyPrepares);
+    }
+
+    /** A cluster without the lock was installed anew. A single server's rollback takes no lock. */
+    private static boolean isOpen(JobProgress progress, Observer observer) {
+        return progress.current().isPresent()
+                && (!observer.isSurelyUnlocked()
+                        || (progress.rollback() && observer.file().way() == Way.SINGLE));
+    }
+}

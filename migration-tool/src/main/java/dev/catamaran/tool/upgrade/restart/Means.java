@@ -1,0 +1,32 @@
+package dev.catamaran.tool.upgrade.restart;
+
+import dev.catamaran.tool.upgrade.ClientBarrier;
+import dev.catamaran.tool.upgrade.Observer;
+import dev.catamaran.tool.upgrade.RunningJob;
+import dev.catamaran.tool.upgrade.gate.Gate;
+import dev.catamaran.tool.upgrade.gate.Watcher;
+import dev.catamaran.tool.upgrade.settings.TemporarySettings;
+
+/** What the actions and holds of one run work with. */
+public record Means(
+        Observer observer,
+        RunningJob job,
+        Gate gate,
+        Watcher watcher,
+        ClientBarrier barrier,
+        ConnectionDrain drain,
+        TemporarySettings settings) {
+
+    public static Means of(
+            Observer observer, RunningJob job, Gate gate, Watcher watcher, ClientBarrier barrier) {
+        PushHold pushes = new PushHold(observer, job, job.inspector().traffic());
+        return new Means(
+                observer,
+                job,
+                gate,
+                watcher,
+                barrier,
+                new ConnectionDrain(observer, watcher, pushes, gate),
+                new TemporarySettings(job.inspector().settingsControl(), job, observer.log()));
+    }
+}

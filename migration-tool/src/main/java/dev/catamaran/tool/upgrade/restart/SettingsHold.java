@@ -1,0 +1,130 @@
+package dev.catamaran.tool.upgrade.restart;
+
+import dev.catamaran.tool.upgrade.JobProgress;
+import dev.catamaran.tool.upgrade.Observer;
+import dev.catamaran.tool.upgrade.PlatformInspector;
+import dev.catamaran.tool.upgrade.StepFailedException;
+import dev.catamaran.tool.upgrade.file.Way;
+import dev.catamaran.tool.upgrade.plan.ClusterState;
+import dev.catamaran.tool.upgrade.plan.NodeState;
+import dev.catamaran.tool.upgrade.plan.Step;
+import dev.catamaran.tool.upgrade.settings.ConfigReloaders;
+import dev.catamaran.tool.upgrade.settings.TemporarySetting;
+import dev.catamaran.tool.upgrade.settings.TemporarySettings;
+import java.io.IOException;
+import java.util.List;
+
+/**
+ * The driver's changes beside running servers: temporary settings, config reloaders and the
+ * warm-up. A setting's former value is always Nacos's default, since the driver leaves the
+ * operator's alone.
+ */
+final class SettingsHold implements Hold {
+
+    static final Hold HOLD = new SettingsHold();
+
+    /** The peers would otherwise need four failed reports to count the server as down. */
+    static final Action LOWER_THRESHOLD =
+            Action.whileServing(
+                    "lower-failure-threshold",
+                    restart ->
+                            restart.settings()
+                                    .lowerFailureThreshold(
+                                            restart.observer().state(), restart.node()));
+
+    /**
+     * With a threshold of 0, a peer that has not reconnected yet would count the server as down.
+     */
+    static final Action RESTORE_THRESHOLD =
+            Action.unlessStarted(
+                    "restore-failure-threshold",
+                    restart -> restart.settings().restore(TemporarySetting.FAILURE_THRESHOLD));
+
+    @Override
+    public String name() {
+        return "temporary-settings";
+    }
+
+    @Override
+    public String description() {
+        return "Temporary settings are in force at";
+    }
+
+    @Override
+    public boolean isInForce(Observer observer, PlatformInspector platform, NodeState node)
+            throws IOException, InterruptedException {
+        return node.release().isPresent()
+                && platform.settingsControl().hasTemporarySettings(node.address());
+    }
+
+    @Override
+    public List<String> adopt(ClusterState cluster, List<String> found, List<String> possible) {
+        return possible.stream()
+                .filter(address -> cluster.node(address).release().isPresent())
+                .flatMap(address -> TemporarySettings.entriesOf(address).stream())
+                .toList();
+    }
+
+    @Override
+    public void take(Means means) throws IOException, InterruptedException {
+        Observer observer = means.observer();
+        if (observer.file().way() == Way.ROLLING) {
+            means.settings().raiseExpiryTimes(observer.state(), means.job().progress().target());
+            if (means.job().progress().current().filter(Step::crossesTo3x).isPresent()) {
+                reloaders(means).keepRunning(observer.state());
+            }
+        }
+    }
+
+    private static ConfigReloaders reloaders(Means means) {
+        return new ConfigReloaders(
+                means.job().inspector().settingsControl(),
+                means.observer().file().contextPath(),
+                means.observer()::warn);
+    }
+
+    @Override
+    public void release(Means means, Occasion occasion)
+            throws IOException, StepFailedException, InterruptedException {
+        // an interrupted run has no time to lower the expiry times safely, so the next run does
+        if (occasion == Occasion.INTERRUPT) {
+            return;
+        }
+        means.settings().restore(TemporarySetting.FAILURE_THRESHOLD);
+        if (occasion == Occasion.RESUME) {
+            return;
+        }
+        restoreExpiryTimes(means);
+        JobProgress job = means.job().progress();
+        if (occasion == Occasion.CALM
+                && means.observer().file().way() == Way.ROLLING
+                && job.steps().stream().anyMatch(Step::crossesTo3x)) {
+            reloaders(means).adjustTo(means.observer().state());
+        }
+        if (job.current().isEmpty() && !job.rollback() && !job.restarts()) {
+            means.settings().removeWarmup(means.observer().addresses());
+        }
+    }
+
+    private static void restoreExpiryTimes(Means means)
+            throws IOException, StepFailedException, InterruptedException {
+        TemporarySettings settings = means.settings();
+        if (settings.serversWith(TemporarySetting.EDIT_EXPIRY).isEmpty()
+                && settings.serversWith(TemporarySetting.CLIENT_EXPIRY).isEmpty()) {
+            return;
+        }
+        means.observer().say("restoring the expiry times");
+        try {
+            // whatever the raised times have put off would happen at once
+            means.drain().cancelPendingExpiry();
+        } catch (IOException | StepFailedException e) {
+            means.observer()
+                    .warn("check your weights and offline flags in a minute: " + e.getMessage());
+            new Holds(List.of(PushHold.HOLD))
+                    .tryRelease(means, Occasion.FAILURE)
+                    .forEach(means.observer()::warn);
+        }
+        settings.restore(TemporarySetting.CLIENT_EXPIRY);
+        settings.restore(TemporarySetting.EDIT_EXPIRY);
+    }
+}
