@@ -144,6 +144,11 @@ final class SimulatedCluster implements ClusterClient, Platform, PlatformInspect
     /** How many removals of the lock are acknowledged and then undone, as Nacos 2.x may do. */
     int undoneUnlocks;
 
+    /** Whether the raft log has an earlier job's deletion of the lock's service. */
+    boolean replaysDeletionOfLock;
+
+    private final Set<String> withoutLock = new HashSet<>();
+
     /** Canaries whose service only the last machine knows, because it failed to store it. */
     final Set<Canary> unstored = new HashSet<>();
 
@@ -451,6 +456,7 @@ final class SimulatedCluster implements ClusterClient, Platform, PlatformInspect
         reach(address);
         changes++;
         if (canary.equals(Canary.LOCK)) {
+            withoutLock.clear();
             change("lock", () -> canaries.put(canary, value));
         }
         canaries.put(canary, value);
@@ -463,6 +469,7 @@ final class SimulatedCluster implements ClusterClient, Platform, PlatformInspect
         }
         return Optional.ofNullable(canaries.get(canary))
                 .filter(value -> !unstored.contains(canary) || isLast(address))
+                .filter(value -> !canary.equals(Canary.LOCK) || !withoutLock.contains(address))
                 .filter(value -> !machine(address).blindToCanaries);
     }
 
@@ -481,7 +488,7 @@ final class SimulatedCluster implements ClusterClient, Platform, PlatformInspect
     @Override
     public void remove(String address, Canary canary) throws IOException {
         reach(address);
-        if (!canary.equals(Canary.LOCK) || undoneUnlocks-- <= 0) {
+        if (!canary.equals(Canary.LOCK) || (withoutLock.isEmpty() && undoneUnlocks-- <= 0)) {
             canaries.remove(canary);
         }
     }
@@ -844,6 +851,9 @@ final class SimulatedCluster implements ClusterClient, Platform, PlatformInspect
     void launch(Machine machine, Software software) {
         machine.process = software;
         machine.starts++;
+        if (replaysDeletionOfLock) {
+            withoutLock.add(machine.address);
+        }
         machine.answersAtMs =
                 machine.hangsAtStart ? Long.MAX_VALUE : nowMs + 2_000 + random.nextInt(40_000);
         machine.hasMemberState |= software == Software.CATAMARAN && !machine.hangsAtStart;

@@ -239,6 +239,14 @@ class TakeOverTest {
     }
 
     @Test
+    void theLockOutlastsRestartsThatReplayAnEarlierJobsEnd() {
+        Simulation run = Job.RESTART.cluster.get();
+        run.cluster.replaysDeletionOfLock = true;
+        assertThat(run.restart().outcome()).isEqualTo(Outcome.RESTARTED);
+        assertThat(run.cluster.canaries).isEmpty();
+    }
+
+    @Test
     void checksThatTheOperatorHadTurnedOffStayOff() throws IOException {
         Simulation first = until(offByOperator(), "roll-1");
         assertThat(successor(first).upgrade().outcome()).isEqualTo(Outcome.UPGRADED);

@@ -309,6 +309,7 @@ public final class Driver {
             // the cluster may take no write until the inherited restart has ended
             if (!mustTakeLock || !isInRestart()) {
                 canaries.requireNoOtherDriver();
+                canaries.renewLock();
             }
             watcher.watch(step);
             if (undoesHarm()) {

@@ -64,6 +64,27 @@ public record Canaries(Observer observer, ClusterClient cluster, String jobId, S
                 && (!observer.locks().isEmpty() || observer.isSurelyUnlocked());
     }
 
+    /**
+     * Writes this job's lock again if a server has lost it. A restarted Nacos replays an earlier
+     * job's deletion of the lock's service, and then neither shows the lock nor removes it.
+     */
+    public void renewLock() {
+        List<UpgradeLock> locks = observer.locks();
+        if (locks.size() == 1
+                && locks.get(0).isOf(jobId)
+                && nodes().stream().anyMatch(this::lacksLock)) {
+            atAnyNode(node -> cluster.write(node, Canary.LOCK, locks.get(0).text()));
+        }
+    }
+
+    private boolean lacksLock(String node) {
+        try {
+            return cluster.read(node, Canary.LOCK).isEmpty();
+        } catch (IOException down) {
+            return false;
+        }
+    }
+
     private String value(Map<String, String> before) {
         return new UpgradeLock(jobId + " on " + host, before).text();
     }
@@ -158,6 +179,7 @@ public record Canaries(Observer observer, ClusterClient cluster, String jobId, S
 
     /** Removes the lock unless it is another job's. Nacos can undo a removal, so it reads back. */
     public void unlock() throws StepFailedException, InterruptedException {
+        renewLock();
         if (!observer.poll("the lock to be removed", VISIBLE_WITHIN, this::removeOwnLock)
                 .isEmpty()) {
             observer.say("the lock remains, so the next job needs --take-over");

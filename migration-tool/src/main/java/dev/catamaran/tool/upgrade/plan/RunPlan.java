@@ -18,13 +18,14 @@ public record RunPlan(UpgradeFile file, List<Step> steps, boolean restarted) {
     public List<String> lines(ClusterState cluster, String target) {
         String from =
                 cluster.nodes().stream()
+                        .filter(node -> !node.runs(Software.NONE))
                         .map(RunPlan::title)
                         .distinct()
                         .collect(Collectors.joining(" and "));
 
         String to = target.isEmpty() ? "2.x" : target;
         String plan =
-                from.equals("Nacos " + target) || from.equals(Software.NONE.title())
+                from.equals("Nacos " + target) || from.isEmpty()
                         ? "Plan: finish the upgrade to Nacos " + to
                         : "Plan: from %s to Nacos %s, with the %s strategy"
                                 .formatted(from, to, file.way().key());
