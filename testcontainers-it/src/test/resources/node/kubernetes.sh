@@ -235,6 +235,8 @@ up() {
     load_nacos_images
     [ "$example" = standalone ] || start_database
     add_volume driver
+    # the volume of a deleted claim is not bound again
+    add_volume spare
     hostile start
     "start_${example//-/_}"
     has single || for n in 0 1 2; do await_server "nacos-$n" run kubectl exec "nacos-$n" ${container:+-c "$container"} --; done

@@ -306,10 +306,15 @@ final class KubernetesSetup extends ContainerSetup {
         node.shell(
                 """
                 kubectl delete job nacos-upgrade --cascade=orphan
-                kubectl delete pod -l job-name=nacos-upgrade --force --grace-period=0
+                # a deletion alone would give the driver time to release its holds
+                id=$(kubectl get pod -l job-name=nacos-upgrade -o 'jsonpath={..containerStatuses[0].containerID}')
+                ctr -n k8s.io tasks kill -s KILL "${id##*/}"
+                kubectl delete pod -l job-name=nacos-upgrade
                 kubectl delete pvc nacos-upgrade
                 """);
-        note(node.shell("kubectl get pods,pvc,services -o wide"));
+        softly.assertThat(node.shell("kubectl get services -o wide"))
+                .as("the killed driver's selector")
+                .contains("catamaran-serving");
     }
 
     /** The quota has room for the server, the driver and its probe, but not for the trial. */
