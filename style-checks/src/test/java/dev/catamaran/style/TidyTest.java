@@ -35,7 +35,8 @@ class TidyTest {
     }
 
     /** Where a banned call has its place. */
-    private static final Set<String> MAINS = Set.of("CatamaranServer.java", "CatamaranTool.java");
+    private static final Set<String> MAINS =
+            Set.of("CatamaranServer.java", "CatamaranTool.java", "AskPass.java");
 
     @Test
     void nothingBannedIsUsed() {

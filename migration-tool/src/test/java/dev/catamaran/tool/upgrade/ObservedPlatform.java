@@ -104,7 +104,7 @@ record ObservedPlatform(
 
         @Override
         public boolean isRestricted(String address) throws IOException, InterruptedException {
-            return restarts.isRestricted(address) && real.isRestricted(address);
+            return real.isRestricted(address);
         }
 
         @Override

@@ -270,6 +270,11 @@ public final class ConfigClient {
         requireTrue(server.call(call("DELETE", "", key)));
     }
 
+    /** As advice: the request by which a server of 2.x deletes a copy that 3.x has made. */
+    public static String deletionOfCopy() {
+        return "DELETE " + V1 + "?tenant=public&group=GROUP&dataId=ID";
+    }
+
     /** Ends a beta release. */
     public void stopBeta(ConfigKey key) throws IOException {
         requireTrue(server.call(betaCall("DELETE", key)));

@@ -501,7 +501,10 @@ public final class Driver {
         canaries.lock(holds.before(observer, job.inspector()));
         gate.fingerprint().take();
         gate.edits().track();
-        protect(step);
+        // a rollback has this step only if no server needs a restart
+        if (!job.progress().rollback()) {
+            protect(step);
+        }
     }
 
     private boolean isInRestart() {

@@ -15,7 +15,7 @@ public sealed interface EngineDeployment extends Deployment permits Compose, Doc
     /** Nacos 2.x mounts the member's volume, so no data is handed back. */
     @Override
     default Set<CommandName> idleCommands() {
-        return Set.of(CommandName.PREPARE_RETURN, CommandName.HAND_BACK);
+        return Set.of(CommandName.PREPARE_RETURN);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade.restart;
 
+import dev.catamaran.tool.live.nacos.ConfigClient;
 import dev.catamaran.tool.upgrade.Observer;
 import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.gate.ContentGate;
@@ -66,7 +67,8 @@ public final class DefaultNamespace {
                         + String.join(", ", conflicts);
         String remedy =
                 "delete the outdated one of each pair. After a rollback from 3.x, that is the one"
-                        + " in public: DELETE /v1/cs/configs?tenant=public&group=GROUP&dataId=ID";
+                        + " in public: "
+                        + ConfigClient.deletionOfCopy();
         return new Finding("", "namespace-conflict", evidence, remedy).when(!conflicts.isEmpty());
     }
 }

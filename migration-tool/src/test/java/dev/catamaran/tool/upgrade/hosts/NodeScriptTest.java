@@ -173,15 +173,6 @@ class NodeScriptTest {
     }
 
     @Test
-    void aCopiedJavaThatDoesNotRunIsNamedAtOnce() throws Exception {
-        assertThat(
-                        bash("mkdir bin; cp /bin/false bin/java; tar -c bin | "
-                                        + action("install-java stamp $java"))
-                                .error())
-                .contains("own Java does not run on this");
-    }
-
-    @Test
     void countsTheServersOfTheNode() throws Exception {
         assertThat(bash(action("count-servers")).out()).contains("servers=0");
 

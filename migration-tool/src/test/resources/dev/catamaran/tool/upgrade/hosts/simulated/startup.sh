@@ -3,6 +3,7 @@
 standalone=false
 [[ $* != *"-m standalone"* ]] || standalone=true
 BASE_DIR=$(cd "${0%/*}/.." && pwd)
+[ -d "$BASE_DIR/logs" ] || mkdir "$BASE_DIR/logs"
 export BASE_DIR
 # shellcheck disable=SC2086
 _=$("$JAVA_HOME/bin/java" $JAVA_OPT -Xmx512m -Dnacos.standalone=$standalone "-Dnacos.home=$BASE_DIR" \
