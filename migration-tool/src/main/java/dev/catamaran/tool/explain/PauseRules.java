@@ -14,8 +14,8 @@ import java.util.function.Predicate;
 final class PauseRules {
 
     private static final String TAKE_OVER =
-            "unless the job still runs, resume it where it was started, or run catamaran upgrade"
-                    + " with --take-over. catamaran upgrade check lists all that it holds";
+            "unless the job still runs, resume it where it was started, or repeat its command"
+                + " elsewhere with --take-over. catamaran upgrade check lists all that it holds";
 
     private PauseRules() {}
 

@@ -262,7 +262,7 @@ public record Observer(
                 .filter(lock -> !lock.isOf(ownJob))
                 .map(
                         lock ->
-                                "job %s is upgrading this cluster. Resume that job where it was started; if it is abandoned, add --take-over"
+                                "job %s has not ended. Resume that job where it was started; if it is abandoned, add --take-over"
                                         .formatted(lock.holder()))
                 .toList();
     }

@@ -281,6 +281,25 @@ class ExamineTest {
     }
 
     @Test
+    void anEmptyServiceThatOnlyOneServerStillHasIsNoDifference() throws Exception {
+        String all = "/nacos/v1/ns/catalog/services";
+        String withInstances =
+                all
+                        + "?namespaceId=public&withInstances=false&serviceNameParam=&groupNameParam=&hasIpCount=true&pageNo=1&pageSize=1";
+        try (FakeServer one = server("2.5.2").with(all, "{\"count\":11}");
+                FakeServer other = server("2.5.2").with(all, "{\"count\":12}")) {
+            other.with(withInstances, "{\"count\":11}");
+            assertThat(
+                            ids(
+                                    Explain.examine(
+                                            at(one, other),
+                                            Optional.empty(),
+                                            ClusterAccess.ANONYMOUS)))
+                    .doesNotContain("counts-differ");
+        }
+    }
+
+    @Test
     void countsTheClientsAndTellsWhereTheConfigurationsAre() throws Exception {
         String client = "{\"metaInfo\":{\"clientIp\":\"10.0.0.%s\",\"version\":\"%s\"}}";
         try (FakeServer one = server("2.3.2");

@@ -126,9 +126,13 @@ public record Catalog(Transport transport, ServerKind kind) {
         return new Pages.Page<>(keys, required(page.count(), reply));
     }
 
-    /** How many services a server of 1.x or 2.x has in a namespace; empty after a bad answer. */
+    /**
+     * How many services with instances a server has in a namespace; empty after a bad answer. Each
+     * server removes its empty services at a time of its own.
+     */
     public OptionalLong serviceCount(String namespace) throws IOException {
-        ServerReply reply = transport.send(unfiltered(namespace).page(1, 1));
+        ServerReply reply =
+                transport.send(unfiltered(namespace).with("hasIpCount", "true").page(1, 1));
         return reply.jsonIfOk().path("count").longValueOpt();
     }
 
