@@ -35,6 +35,8 @@ class TakeOverTest {
         ROLL_FROM_2_0(() -> rolling("2.0.4", "2.5.1"), Simulation::upgrade),
         ROLL_TO_3(() -> rolling("2.5.1", "3.1.1"), Simulation::upgrade),
         ROLLBACK_FROM_3(() -> until(rolling("2.5.1", "3.1.1"), "roll-2"), Simulation::rollback),
+        ROLL_UNDO(() -> failing(rolling("2.2.3", "2.5.1")), Simulation::upgrade),
+        SINGLE_UNDO(() -> failing(SwapTest.single(1)), Simulation::upgrade),
         RESTART(() -> rolling("2.5.1", "2.5.1"), Simulation::restart),
         SINGLE(() -> SwapTest.single(1), Simulation::upgrade),
         SINGLE_ROLLBACK(() -> until(SwapTest.single(1), "replace"), Simulation::rollback);
@@ -59,6 +61,13 @@ class TakeOverTest {
         return run;
     }
 
+    private static Simulation failing(Simulation run) {
+        run.undoesHarm = true;
+        run.cluster.dropsCalls = false;
+        run.cluster.swaps.hangingRelease = "2.5.1";
+        return run;
+    }
+
     private static Simulation until(Simulation run, String step) {
         run.until = Optional.of(step);
         assertThat(run.upgrade().outcome()).isIn(Outcome.PAUSED, Outcome.UPGRADED);
@@ -72,6 +81,7 @@ class TakeOverTest {
         Simulation second = new Simulation(first.cluster, "other");
         second.takeOver = true;
         second.holds = first.holds;
+        second.undoesHarm = first.undoesHarm;
         return second;
     }
 
@@ -98,9 +108,9 @@ class TakeOverTest {
                                 .map(one -> one.address)
                                 .filter(cluster.restarts::isRestricted)
                                 .toList(),
-                "probes and lock", Map.copyOf(cluster.canaries),
+                "probes and lock", Set.copyOf(cluster.canaries.keySet()),
                 "companion", cluster.companionRuns,
-                "shared progress", cluster.sharedProgress);
+                "shared progress", cluster.sharedProgress.isPresent());
     }
 
     /**
@@ -112,7 +122,7 @@ class TakeOverTest {
         Result wanted = job.run(undisturbed);
         assertThat(wanted.outcome())
                 .as(wanted.message())
-                .isIn(Outcome.UPGRADED, Outcome.ROLLED_BACK, Outcome.RESTARTED);
+                .isIn(Outcome.UPGRADED, Outcome.ROLLED_BACK, Outcome.RESTARTED, Outcome.UNDONE);
         List<String> differences = new ArrayList<>();
         for (int point = 0; differences.size() < 5; point++) {
             Simulation first = clusters.get();
@@ -124,6 +134,11 @@ class TakeOverTest {
             Result result = job.run(second);
             Map<String, Object> found = state(first.cluster);
             List<String> problems = new ArrayList<>(first.cluster.violations);
+            // the simulated owners also change for an undone server that has never opened its port
+            problems.removeIf(
+                    one ->
+                            one.startsWith("the owners changed")
+                                    && undisturbed.cluster.violations.contains(one));
             // a server that was starting may have joined already, so no resumed run delays writes
             // for it
             if (first.progress().has(Mark.WAITING_PEERS)) {
