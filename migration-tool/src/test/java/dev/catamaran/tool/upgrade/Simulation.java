@@ -8,7 +8,7 @@ import dev.catamaran.tool.upgrade.driver.Admission;
 import dev.catamaran.tool.upgrade.driver.Driver;
 import dev.catamaran.tool.upgrade.driver.Driver.Outcome;
 import dev.catamaran.tool.upgrade.driver.Driver.Result;
-import dev.catamaran.tool.upgrade.driver.Inheritance;
+import dev.catamaran.tool.upgrade.driver.InheritedJob;
 import dev.catamaran.tool.upgrade.file.Example;
 import dev.catamaran.tool.upgrade.file.InvalidFileException;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
@@ -187,10 +187,11 @@ public final class Simulation implements JobStore {
         try {
             Optional<Admission.Unfinished> own =
                     Optional.ofNullable(saved).map(it -> new Admission.Unfinished(id(), it));
-            Optional<Inheritance> inherited =
+            Optional<InheritedJob> inherited =
                     takeOver
                             ? Optional.of(
-                                    Inheritance.find(observer, platform.inspector(), own, accepted))
+                                    InheritedJob.find(
+                                            observer, platform.inspector(), own, accepted))
                             : Optional.empty();
             progress = verb.admit(new Admission(observer, own, inherited));
         } catch (StepFailedException | InterruptedException refusal) {

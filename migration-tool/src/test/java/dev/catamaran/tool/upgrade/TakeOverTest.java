@@ -9,7 +9,7 @@ import dev.catamaran.tool.upgrade.plan.ClusterState;
 import dev.catamaran.tool.upgrade.plan.NodeState;
 import dev.catamaran.tool.upgrade.restart.Hold;
 import dev.catamaran.tool.upgrade.restart.Holds;
-import dev.catamaran.tool.upgrade.restart.Means;
+import dev.catamaran.tool.upgrade.restart.RunContext;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -202,15 +202,15 @@ class TakeOverTest {
         }
 
         @Override
-        public void take(Means means) {
+        public void take(RunContext context) {
             if (cluster.restarts.refusingWrites.add("planted")) {
-                holder = Optional.of(means.job());
+                holder = Optional.of(context.job());
             }
         }
 
         @Override
-        public void release(Means means, Occasion occasion) {
-            if (holder.equals(Optional.of(means.job()))) {
+        public void release(RunContext context, Occasion occasion) {
+            if (holder.equals(Optional.of(context.job()))) {
                 cluster.restarts.refusingWrites.remove("planted");
             }
         }

@@ -15,7 +15,7 @@ import dev.catamaran.tool.upgrade.Platform;
 import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.driver.Admission;
 import dev.catamaran.tool.upgrade.driver.Driver;
-import dev.catamaran.tool.upgrade.driver.Inheritance;
+import dev.catamaran.tool.upgrade.driver.InheritedJob;
 import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.kubernetes.JobLauncher;
 import dev.catamaran.tool.upgrade.live.UpgradeJob;
@@ -173,14 +173,14 @@ final class UpgradeRun {
             Optional<Job> unfinished = unfinished(journals, job);
             // before any server is read, since the platform resolves the names of containers
             Platform platform = session.platformForCheck();
-            Optional<Inheritance> inherited =
+            Optional<InheritedJob> inherited =
                     takeOver
                             ? Optional.of(job.inheritance(unfinished, platform, common.accepted()))
                             : Optional.empty();
             UpgradeOptions.Session due =
                     session.current(
                             takeOver
-                                    ? inherited.flatMap(Inheritance::job).map(JobProgress::target)
+                                    ? inherited.flatMap(InheritedJob::job).map(JobProgress::target)
                                     : UpgradeJob.target(unfinished));
             if (!due.file().equals(session.file())) {
                 return drive(due, verb, goal);
@@ -195,7 +195,7 @@ final class UpgradeRun {
             if (goal == Goal.ROLLBACK
                     && unfinished.isEmpty()
                     && progress.steps().get(0).kind() == Step.Kind.RETURN
-                    && inherited.flatMap(Inheritance::job).isEmpty()
+                    && inherited.flatMap(InheritedJob::job).isEmpty()
                     && session.file().way() == Way.SINGLE) {
                 requireWayBack(session, platform, progress.target());
             }

@@ -39,7 +39,7 @@ import java.util.stream.Collectors;
 public record Admission(
         Observer observer,
         Optional<Admission.Unfinished> unfinished,
-        Optional<Inheritance> takeOver) {
+        Optional<InheritedJob> takeOver) {
 
     /**
      * A job of this cluster that has not ended.
@@ -352,12 +352,12 @@ public record Admission(
     }
 
     private Optional<JobProgress> knownJob() {
-        return takeOver.flatMap(Inheritance::job).or(() -> unfinished.map(Unfinished::progress));
+        return takeOver.flatMap(InheritedJob::job).or(() -> unfinished.map(Unfinished::progress));
     }
 
     /** The holds that a new job must release for its predecessor. */
     private List<String> paused() {
-        return takeOver.map(Inheritance::holds).orElse(List.of());
+        return takeOver.map(InheritedJob::holds).orElse(List.of());
     }
 
     private void refuseOtherDrivers() throws StepFailedException {

@@ -35,10 +35,10 @@ import dev.catamaran.tool.upgrade.plan.Step;
 import dev.catamaran.tool.upgrade.restart.DoubleWrite;
 import dev.catamaran.tool.upgrade.restart.Hold;
 import dev.catamaran.tool.upgrade.restart.Holds;
-import dev.catamaran.tool.upgrade.restart.Means;
 import dev.catamaran.tool.upgrade.restart.Outage;
 import dev.catamaran.tool.upgrade.restart.RaftSnapshots;
 import dev.catamaran.tool.upgrade.restart.RestartStep;
+import dev.catamaran.tool.upgrade.restart.RunContext;
 import dev.catamaran.tool.upgrade.watch.Event;
 import java.io.IOException;
 import java.time.Duration;
@@ -114,10 +114,10 @@ public final class Driver {
     private final Watcher watcher;
     private final PhaseChange phases;
     private final Timeline timeline;
-    private final Means means;
+    private final RunContext context;
     private final Holds holds;
     private final RestartStep restarts;
-    private final Companion companion;
+    private final CompanionControl companion;
     private boolean mustTakeLock;
     private AllowedMissing allowedMissing;
 
@@ -139,10 +139,10 @@ public final class Driver {
         this.job = new RunningJob(observer, cluster, platform, store, progress);
         this.canaries = new Canaries(observer, cluster, store.id(), options.host());
         this.gate = new Gate(observer, job, canaries, timeline, options.accepted());
-        this.means = Means.of(observer, job, gate, watcher, barrier);
+        this.context = RunContext.of(observer, job, gate, watcher, barrier);
         this.holds = holds;
-        this.restarts = new RestartStep(means);
-        this.companion = new Companion(observer, job, watcher);
+        this.restarts = new RestartStep(context);
+        this.companion = new CompanionControl(observer, job, watcher);
         this.mustTakeLock = options.takeOver();
         this.phases =
                 new PhaseChange(
@@ -176,7 +176,7 @@ public final class Driver {
             }
             job.share();
             takeLock();
-            holds.release(means, Hold.Occasion.RESUME);
+            holds.release(context, Hold.Occasion.RESUME);
             Optional<String> undoing = job.mark(Mark.UNDOING);
             if (undoing.isPresent()) {
                 watcher.watch(job.step());
@@ -218,7 +218,7 @@ public final class Driver {
 
     private void endRun() throws StepFailedException, InterruptedException {
         watcher.close();
-        holds.release(means, Hold.Occasion.CALM);
+        holds.release(context, Hold.Occasion.CALM);
         canaries.remove();
     }
 
@@ -260,7 +260,7 @@ public final class Driver {
             watcher.alarm().disarm();
             job.set(Mark.UNDOING, cause);
             job.share();
-            means.drain().finish();
+            context.drain().finish();
             String undone;
             try {
                 undone = takeBack(job.step());
@@ -456,7 +456,7 @@ public final class Driver {
             }
             case REBALANCE -> {
                 begin(step);
-                String moved = means.drain().rebalance();
+                String moved = context.drain().rebalance();
                 return gate.pass(step, allowedMissing) + moved;
             }
 
@@ -497,7 +497,7 @@ public final class Driver {
         }
         begin(step);
         // what an earlier job has left must not pass for the normal state
-        holds.release(means, Hold.Occasion.CALM);
+        holds.release(context, Hold.Occasion.CALM);
         canaries.lock(holds.before(observer, job.inspector()));
         gate.fingerprint().take();
         gate.edits().track();
@@ -516,13 +516,13 @@ public final class Driver {
         if (!isInRestart() && job.store().read(Saved.FINGERPRINT).isEmpty()) {
             // a job that has taken over compares with the cluster as it has found it
             gate.awaitReady(step);
-            holds.release(means, Hold.Occasion.CALM);
+            holds.release(context, Hold.Occasion.CALM);
             gate.fingerprint().take();
         }
         if (step.crossesTo3x()) {
             canaries.removeEarlierConfigs();
         }
-        holds.take(means);
+        holds.take(context);
         // the driver itself sets the edits again after a stop of all servers
         boolean mayStopAll = file.way() == Way.SINGLE || job.progress().rollback();
         watcher.edits().watch(mayStopAll ? Edits.NONE : job.store().baseline().edits());
@@ -608,7 +608,7 @@ public final class Driver {
         watcher.close();
         for (String problem :
                 holds.tryRelease(
-                        means, interrupted ? Hold.Occasion.INTERRUPT : Hold.Occasion.FAILURE)) {
+                        context, interrupted ? Hold.Occasion.INTERRUPT : Hold.Occasion.FAILURE)) {
             message += "\n" + problem;
         }
         interrupted |= Thread.interrupted();

@@ -14,7 +14,7 @@ import dev.catamaran.tool.upgrade.Platform;
 import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.driver.Admission;
 import dev.catamaran.tool.upgrade.driver.Driver;
-import dev.catamaran.tool.upgrade.driver.Inheritance;
+import dev.catamaran.tool.upgrade.driver.InheritedJob;
 import dev.catamaran.tool.upgrade.file.Hosts;
 import dev.catamaran.tool.upgrade.report.UpgradeReport;
 import dev.catamaran.tool.upgrade.restart.Holds;
@@ -111,10 +111,10 @@ public record UpgradeJob(
     }
 
     /** What a run with {@code --take-over} inherits. It changes no server. */
-    public Inheritance inheritance(
+    public InheritedJob inheritance(
             Optional<Job> unfinished, Platform platform, Set<String> accepted)
             throws IOException, StepFailedException, InterruptedException {
-        return Inheritance.find(observer, platform.inspector(), known(unfinished), accepted);
+        return InheritedJob.find(observer, platform.inspector(), known(unfinished), accepted);
     }
 
     private static Optional<Admission.Unfinished> known(Optional<Job> job) throws IOException {
@@ -145,7 +145,7 @@ public record UpgradeJob(
     }
 
     /** What decides where a run begins. It changes no server. */
-    public Admission admission(Optional<Job> unfinished, Optional<Inheritance> takeOver)
+    public Admission admission(Optional<Job> unfinished, Optional<InheritedJob> takeOver)
             throws IOException, StepFailedException {
         if (unfinished.isPresent()) {
             String id = unfinished.get().id();

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  *
  * @param config a file for {@code ssh -F}
  */
-public record Ssh(Optional<Path> config, Logins logins) {
+public record Ssh(Optional<Path> config, SshLogins logins) {
 
     /** The exit code of ssh itself. */
     public static final int NOT_CONNECTED = 255;
@@ -78,7 +78,7 @@ public record Ssh(Optional<Path> config, Logins logins) {
     }
 
     public Ssh(Optional<Path> config) {
-        this(config, Logins.OF_PROCESS);
+        this(config, SshLogins.OF_PROCESS);
     }
 
     public interface Action {

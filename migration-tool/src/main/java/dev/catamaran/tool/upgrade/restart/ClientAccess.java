@@ -57,41 +57,41 @@ final class ClientAccess implements Hold {
     }
 
     @Override
-    public void release(Means means, Occasion occasion)
+    public void release(RunContext context, Occasion occasion)
             throws StepFailedException, InterruptedException {
         // the restart that a run resumes closes its server again
         if (occasion == Occasion.RESUME) {
             return;
         }
         List<String> problems = new ArrayList<>();
-        open(means, means.barrier().stopRenewals(), problems);
-        TrafficControl traffic = means.job().inspector().traffic();
+        open(context, context.barrier().stopRenewals(), problems);
+        TrafficControl traffic = context.job().inspector().traffic();
         List<String> left = new ArrayList<>();
-        for (String node : means.observer().addresses()) {
+        for (String node : context.observer().addresses()) {
             try {
                 if (traffic.isRestricted(node)) {
                     left.add(node);
                 }
             } catch (IOException e) {
-                means.observer()
+                context.observer()
                         .warn("%s may still refuse clients: %s".formatted(node, e.getMessage()));
             }
         }
         if (!left.isEmpty()) {
             // a proxy's host has rules for the other servers
-            open(means, means.observer().addresses(), problems);
-            means.barrier().endDelay();
+            open(context, context.observer().addresses(), problems);
+            context.barrier().endDelay();
         }
         if (!problems.isEmpty()) {
             throw new StepFailedException(String.join("\n", problems));
         }
     }
 
-    private static void open(Means means, List<String> nodes, List<String> problems)
+    private static void open(RunContext context, List<String> nodes, List<String> problems)
             throws InterruptedException {
         for (String node : nodes) {
             try {
-                means.barrier().open(node);
+                context.barrier().open(node);
             } catch (StepFailedException e) {
                 problems.add(String.valueOf(e.getMessage()));
             }

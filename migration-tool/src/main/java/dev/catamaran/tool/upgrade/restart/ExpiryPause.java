@@ -106,9 +106,9 @@ record ExpiryPause(Observer observer, RunningJob job) {
                 }
 
                 @Override
-                public void release(Means means, Occasion occasion)
+                public void release(RunContext context, Occasion occasion)
                         throws IOException, StepFailedException, InterruptedException {
-                    ExpiryPause pause = new ExpiryPause(means.observer(), means.job());
+                    ExpiryPause pause = new ExpiryPause(context.observer(), context.job());
                     if (occasion == Occasion.FAILURE && pause.isOn()) {
                         pause.settle();
                     }

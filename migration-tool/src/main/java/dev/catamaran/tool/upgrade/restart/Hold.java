@@ -48,9 +48,9 @@ public interface Hold {
     List<String> adopt(ClusterState cluster, List<String> found, List<String> possible);
 
     /** Takes the part that must last across steps, before a step. */
-    default void take(Means means) throws IOException, InterruptedException {}
+    default void take(RunContext context) throws IOException, InterruptedException {}
 
     /** Releases as much as is safe on this occasion. It needs no more than taking the hold did. */
-    void release(Means means, Occasion occasion)
+    void release(RunContext context, Occasion occasion)
             throws IOException, StepFailedException, InterruptedException;
 }

@@ -30,19 +30,19 @@ public record Holds(List<Hold> all) {
     private static final Duration READ_LIMIT = Duration.ofSeconds(10);
 
     /** Takes the holds that last across steps. */
-    public void take(Means means) throws IOException, InterruptedException {
+    public void take(RunContext context) throws IOException, InterruptedException {
         for (Hold hold : all) {
-            hold.take(means);
+            hold.take(context);
         }
     }
 
     /** Releases every hold that it can, and returns what it could not. */
-    public List<String> tryRelease(Means means, Hold.Occasion occasion) {
+    public List<String> tryRelease(RunContext context, Hold.Occasion occasion) {
         List<String> problems = new ArrayList<>();
         boolean interrupted = false;
         for (Hold hold : all) {
             try {
-                hold.release(means, occasion);
+                hold.release(context, occasion);
             } catch (IOException | StepFailedException e) {
                 problems.add(String.valueOf(e.getMessage()));
             } catch (InterruptedException e) {
@@ -56,9 +56,9 @@ public record Holds(List<Hold> all) {
     }
 
     /** The same, but fails afterwards if one is left. */
-    public void release(Means means, Hold.Occasion occasion)
+    public void release(RunContext context, Hold.Occasion occasion)
             throws StepFailedException, InterruptedException {
-        List<String> problems = tryRelease(means, occasion);
+        List<String> problems = tryRelease(context, occasion);
         if (Thread.interrupted()) {
             throw new InterruptedException();
         }

@@ -59,9 +59,9 @@ record PushHold(Observer observer, RunningJob job, TrafficControl traffic) {
 
                 /** A hold must last only seconds, so every occasion ends it. */
                 @Override
-                public void release(Means means, Occasion occasion)
+                public void release(RunContext context, Occasion occasion)
                         throws IOException, StepFailedException, InterruptedException {
-                    means.drain().finish();
+                    context.drain().finish();
                 }
             };
 

@@ -15,34 +15,34 @@ import java.io.IOException;
 import java.time.Duration;
 
 /** A restart under way: its facts, and the means with which its actions work. */
-record Restart(RestartFacts facts, Stage resumedAt, Means means) {
+record Restart(RestartFacts facts, Stage resumedAt, RunContext context) {
 
     Observer observer() {
-        return means.observer();
+        return context.observer();
     }
 
     RunningJob job() {
-        return means.job();
+        return context.job();
     }
 
     Gate gate() {
-        return means.gate();
+        return context.gate();
     }
 
     Watcher watcher() {
-        return means.watcher();
+        return context.watcher();
     }
 
     ClientBarrier barrier() {
-        return means.barrier();
+        return context.barrier();
     }
 
     ConnectionDrain drain() {
-        return means.drain();
+        return context.drain();
     }
 
     TemporarySettings settings() {
-        return means.settings();
+        return context.settings();
     }
 
     String node() {

@@ -9,13 +9,13 @@ import java.io.IOException;
  * Runs the actions of a restart. It journals each, and skips those that an earlier run has made
  * needless.
  */
-record RestartRunner(Means means) {
+record RestartRunner(RunContext context) {
 
     /** A failure leaves the holds in place, because an undo needs them. */
     void run(RestartFacts facts, Stage stage)
             throws IOException, StepFailedException, InterruptedException {
-        RunningJob job = means.job();
-        Restart restart = new Restart(facts, stage, means);
+        RunningJob job = context.job();
+        Restart restart = new Restart(facts, stage, context);
         for (Action action : RestartPlan.of(facts)) {
             if (stage.compareTo(action.lastStage()) <= 0) {
                 job.set(Mark.ACTION, action.name());

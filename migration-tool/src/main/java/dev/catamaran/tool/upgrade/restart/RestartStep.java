@@ -40,12 +40,12 @@ public final class RestartStep {
     private final Watcher watcher;
     private final RestartRunner runner;
 
-    public RestartStep(Means means) {
-        observer = means.observer();
-        job = means.job();
-        gate = means.gate();
-        watcher = means.watcher();
-        runner = new RestartRunner(means);
+    public RestartStep(RunContext context) {
+        observer = context.observer();
+        job = context.job();
+        gate = context.gate();
+        watcher = context.watcher();
+        runner = new RestartRunner(context);
     }
 
     /** Takes the current step. */

@@ -66,63 +66,64 @@ final class SettingsHold implements Hold {
     }
 
     @Override
-    public void take(Means means) throws IOException, InterruptedException {
-        Observer observer = means.observer();
+    public void take(RunContext context) throws IOException, InterruptedException {
+        Observer observer = context.observer();
         if (observer.file().way() == Way.ROLLING) {
-            means.settings().raiseExpiryTimes(observer.state(), means.job().progress().target());
-            if (means.job().progress().current().filter(Step::crossesTo3x).isPresent()) {
-                reloaders(means).keepRunning(observer.state());
+            context.settings()
+                    .raiseExpiryTimes(observer.state(), context.job().progress().target());
+            if (context.job().progress().current().filter(Step::crossesTo3x).isPresent()) {
+                reloaders(context).keepRunning(observer.state());
             }
         }
     }
 
-    private static ConfigReloaders reloaders(Means means) {
+    private static ConfigReloaders reloaders(RunContext context) {
         return new ConfigReloaders(
-                means.job().inspector().settingsControl(),
-                means.observer().file().contextPath(),
-                means.observer()::warn);
+                context.job().inspector().settingsControl(),
+                context.observer().file().contextPath(),
+                context.observer()::warn);
     }
 
     @Override
-    public void release(Means means, Occasion occasion)
+    public void release(RunContext context, Occasion occasion)
             throws IOException, StepFailedException, InterruptedException {
         // an interrupted run has no time to lower the expiry times safely, so the next run does
         if (occasion == Occasion.INTERRUPT) {
             return;
         }
-        means.settings().restore(TemporarySetting.FAILURE_THRESHOLD);
+        context.settings().restore(TemporarySetting.FAILURE_THRESHOLD);
         if (occasion == Occasion.RESUME) {
             return;
         }
-        restoreExpiryTimes(means);
-        JobProgress job = means.job().progress();
+        restoreExpiryTimes(context);
+        JobProgress job = context.job().progress();
         if (occasion == Occasion.CALM
-                && means.observer().file().way() == Way.ROLLING
+                && context.observer().file().way() == Way.ROLLING
                 && job.steps().stream().anyMatch(Step::crossesTo3x)) {
-            reloaders(means).adjustTo(means.observer().state());
+            reloaders(context).adjustTo(context.observer().state());
         }
         if (job.current().isEmpty() && !job.rollback() && !job.restarts()) {
-            means.settings().removeWarmup(means.observer().addresses());
+            context.settings().removeWarmup(context.observer().addresses());
         }
     }
 
-    private static void restoreExpiryTimes(Means means)
+    private static void restoreExpiryTimes(RunContext context)
             throws IOException, StepFailedException, InterruptedException {
-        TemporarySettings settings = means.settings();
+        TemporarySettings settings = context.settings();
         if (settings.serversWith(TemporarySetting.EDIT_EXPIRY).isEmpty()
                 && settings.serversWith(TemporarySetting.CLIENT_EXPIRY).isEmpty()) {
             return;
         }
-        means.observer().say("restoring the expiry times");
+        context.observer().say("restoring the expiry times");
         try {
             // whatever the raised times have put off would happen at once
-            means.drain().cancelPendingExpiry();
+            context.drain().cancelPendingExpiry();
         } catch (IOException | StepFailedException e) {
-            means.observer()
+            context.observer()
                     .warn("check your weights and offline flags in a minute: " + e.getMessage());
             new Holds(List.of(PushHold.HOLD))
-                    .tryRelease(means, Occasion.FAILURE)
-                    .forEach(means.observer()::warn);
+                    .tryRelease(context, Occasion.FAILURE)
+                    .forEach(context.observer()::warn);
         }
         settings.restore(TemporarySetting.CLIENT_EXPIRY);
         settings.restore(TemporarySetting.EDIT_EXPIRY);

@@ -8,7 +8,7 @@ import dev.catamaran.tool.upgrade.gate.Watcher;
 import dev.catamaran.tool.upgrade.settings.TemporarySettings;
 
 /** What the actions and holds of one run work with. */
-public record Means(
+public record RunContext(
         Observer observer,
         RunningJob job,
         Gate gate,
@@ -17,10 +17,10 @@ public record Means(
         ConnectionDrain drain,
         TemporarySettings settings) {
 
-    public static Means of(
+    public static RunContext of(
             Observer observer, RunningJob job, Gate gate, Watcher watcher, ClientBarrier barrier) {
         PushHold pushes = new PushHold(observer, job, job.inspector().traffic());
-        return new Means(
+        return new RunContext(
                 observer,
                 job,
                 gate,

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * its own in a private copy of /etc.
  */
 @Tag("slow")
-class LoginsTest {
+class SshLoginsTest {
 
     private static final String HOST = "ops@host";
     private static final String PASSWORD = "it's a $ecret %h \\n";
@@ -103,7 +103,7 @@ class LoginsTest {
                     return Optional.ofNullable(typed.poll());
                 };
         return new Ssh(
-                Optional.of(folder.resolve("config")), new Logins(terminal, askPass.toString()));
+                Optional.of(folder.resolve("config")), new SshLogins(terminal, askPass.toString()));
     }
 
     private Path program(String name, String text) throws IOException {

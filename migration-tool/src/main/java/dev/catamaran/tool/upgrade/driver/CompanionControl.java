@@ -9,7 +9,7 @@ import dev.catamaran.tool.upgrade.plan.Step;
 import java.io.IOException;
 
 /** Starts and stops the Nacos server that serves configs and authentication for the members. */
-record Companion(Observer observer, RunningJob job, Watcher watcher) {
+record CompanionControl(Observer observer, RunningJob job, Watcher watcher) {
 
     void start() throws IOException, StepFailedException, InterruptedException {
         String address = address();

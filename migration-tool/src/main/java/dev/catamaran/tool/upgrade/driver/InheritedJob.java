@@ -24,10 +24,10 @@ import java.util.Set;
  *     it
  * @param holds the journal's entries for what that job may hold
  */
-public record Inheritance(Optional<JobProgress> job, List<String> holds) {
+public record InheritedJob(Optional<JobProgress> job, List<String> holds) {
 
     /** Reads the servers and the platform, and changes neither. */
-    public static Inheritance find(
+    public static InheritedJob find(
             Observer observer,
             PlatformInspector platform,
             Optional<Admission.Unfinished> own,
@@ -48,7 +48,7 @@ public record Inheritance(Optional<JobProgress> job, List<String> holds) {
                 holds.addAll(Holds.OF_DRIVER.adopt(observer, platform, lock, accepted));
             }
         }
-        return new Inheritance(job, holds.stream().distinct().sorted().toList());
+        return new InheritedJob(job, holds.stream().distinct().sorted().toList());
     }
 
     private static Optional<SharedProgress> readShared(

@@ -21,11 +21,11 @@ import org.jspecify.annotations.Nullable;
  * Logs in to hosts before any work begins, and keeps their passwords in memory. Only this class
  * asks the operator for one.
  */
-public final class Logins {
+public final class SshLogins {
 
     /** A process has one terminal, and asks for each password once. */
-    static final Logins OF_PROCESS =
-            new Logins(Terminal.CONTROLLING, System.getProperty("catamaran.launcher", "false"));
+    static final SshLogins OF_PROCESS =
+            new SshLogins(Terminal.CONTROLLING, System.getProperty("catamaran.launcher", "false"));
 
     private static final int ATTEMPTS = 3;
     private static final Duration LIMIT = Duration.ofMinutes(1);
@@ -45,7 +45,7 @@ public final class Logins {
     private @Nullable PromptServer prompts;
     private String lastPassword = "";
 
-    Logins(Terminal terminal, String askPass) {
+    SshLogins(Terminal terminal, String askPass) {
         this.terminal = terminal;
         this.askPass = askPass;
     }
