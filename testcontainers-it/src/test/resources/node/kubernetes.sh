@@ -87,7 +87,8 @@ start_quick_start() {
     run kubectl apply -f "$dir/nacos.yaml"
 }
 
-# Without server-side apply, as Helm 3 installed it.
+# As Helm 3 installed it, without server-side apply. With the option "handover" as Helm 4 does, and
+# with "argo" as Argo CD does.
 start_chart() {
     local n plugin=nacos/nacos-peer-finder-plugin
     for n in 0 1 2; do add_volume "data-$n"; done
@@ -97,7 +98,7 @@ start_chart() {
     adapt "$dir/chart/templates/statefulset.yaml"
     harden <"$dir/chart/templates/statefulset.yaml" >"$dir/nacos.yaml"
     mv "$dir/nacos.yaml" "$dir/chart/templates/statefulset.yaml"
-    run helm install nacos "$dir/chart" --server-side=false -f - "$@" >/dev/null <<END
+    cat >"$dir/values.yaml" <<END
 namespace: $namespace
 global: {mode: cluster}
 persistence: {enabled: true, data: {storageClassName: null}}
@@ -107,6 +108,13 @@ nacos:
   plugin: {image: {repository: $plugin, tag: "1.1"}}
   storage: {type: mysql, db: {host: mysql, name: nacos_devtest, username: nacos, password: nacos}}
 END
+    if has argo; then
+        run helm template nacos "$dir/chart" -f "$dir/values.yaml" |
+            run kubectl apply --server-side --field-manager=argocd-controller -f -
+    else
+        has handover || set -- --server-side=false "$@"
+        run helm install nacos "$dir/chart" -f "$dir/values.yaml" "$@" >/dev/null
+    fi
 }
 
 start_standalone() {

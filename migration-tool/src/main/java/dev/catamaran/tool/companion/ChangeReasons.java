@@ -35,6 +35,9 @@ record ChangeReasons(List<Setting> fates) {
                             "nacos\\.inetutils\\.ip-address",
                             "the address in the raft logs, which must not change"),
                     Map.entry(
+                            "nacos\\.plugin\\.control\\.rule\\.local\\.basedir",
+                            "the default folder has a rule that stops an old release at its start"),
+                    Map.entry(
                             "server\\.tomcat\\.basedir",
                             "this release does not start without a folder here"),
                     Map.entry(

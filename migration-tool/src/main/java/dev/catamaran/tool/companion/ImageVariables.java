@@ -131,6 +131,9 @@ public final class ImageVariables {
         if (ignoresStoredSwitches) {
             settings.put(SuccessorSettings.APPLY_STORED_SWITCHES, "true");
         }
+        if (standalone) {
+            SuccessorSettings.moveRules(settings);
+        }
         SortedMap<String, String> variables = variables(settings, true);
         if (standalone) {
             variables.put("NACOS_SERVER_IP", SuccessorSettings.STANDALONE_IP);

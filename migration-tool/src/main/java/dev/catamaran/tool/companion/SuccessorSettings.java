@@ -115,6 +115,9 @@ public final class SuccessorSettings {
         settings.put(
                 "nacos.inetutils.ip-address",
                 member.database().standalone() ? STANDALONE_IP : address.host());
+        if (member.database().standalone()) {
+            moveRules(settings);
+        }
         // it then answers no HTTP list before it has loaded the instances
         settings.put("nacos.naming.data.warmup", "true");
         if (NacosReleases.ignoresStoredSwitches(nacos.version())) {
@@ -170,6 +173,15 @@ public final class SuccessorSettings {
                                 .orElse(List.of()));
         DurableFiles.replace(folder.resolve("conf/catamaran.env"), variables.getBytes(UTF_8));
         return notes;
+    }
+
+    /**
+     * Has a single server read its rate limits from another folder, so that block-old-releases.sh
+     * can make a start without these settings fail.
+     */
+    static void moveRules(Map<String, String> settings) {
+        settings.putIfAbsent(
+                "nacos.plugin.control.rule.local.basedir", "${nacos.home}/data/upgraded-rules");
     }
 
     private static byte[] edited(

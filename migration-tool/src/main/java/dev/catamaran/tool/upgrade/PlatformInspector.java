@@ -92,9 +92,14 @@ public interface PlatformInspector {
         return List.of();
     }
 
-    /** Which servers run on a Java that the driver has brought, for the summary. */
-    default List<String> javaNotes() {
+    /** The platform's lines in the summary of an upgrade, each with its label. */
+    default List<String> summaryLines() throws IOException, InterruptedException {
         return List.of();
+    }
+
+    /** Empty where the operator has no definition of the servers to return to. */
+    default Optional<Handover> handover() throws IOException {
+        return Optional.empty();
     }
 
     /** The digests of what the servers' MySQL database holds now; none if that is unknown. */

@@ -240,7 +240,7 @@ public final class ScenarioRun {
             return Optional.of(
                     switch (stage.outcome()) {
                         case ROLLED_BACK -> operator.rollback();
-                        case RESTARTED -> operator.restart();
+                        case RESTARTED -> operator.restartAny();
                         default -> operator.upgrade();
                     });
         } catch (Simulation.Killed killed) {

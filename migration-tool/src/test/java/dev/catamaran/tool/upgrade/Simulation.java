@@ -105,6 +105,11 @@ public final class Simulation implements JobStore {
         return run(admission -> admission.upgrade(platform, accepted));
     }
 
+    /** Also of a single server, as the handover asks for it. */
+    Result restartAny() {
+        return run(admission -> admission.restartAny(platform));
+    }
+
     Result restart() {
         return run(admission -> admission.restart(platform));
     }

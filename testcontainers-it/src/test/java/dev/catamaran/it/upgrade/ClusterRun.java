@@ -292,6 +292,9 @@ abstract class ClusterRun {
         if (row.has(Postgres.OPTION)) {
             command.add("--accept=database-backup");
         }
+        if (row.has("argo")) {
+            command.add("--accept=gitops");
+        }
         return command;
     }
 
@@ -357,6 +360,9 @@ abstract class ClusterRun {
         judge("to " + release, period(Judge.Period.STAGED), preflightEnded.get());
         if (row.has("no-miss")) {
             Judge.missed(figures().since(preflightEnded.get()), 0).forEach(softly::fail);
+        }
+        if (row.has("handover")) {
+            softly.assertThat(output).contains("Handover:  still open", "old release");
         }
         note("the upgrade took %d s".formatted(tookMs / 1000));
         if (row.hasNginx() || (row.has("hostile") && row.isStaged())) {
@@ -615,6 +621,17 @@ abstract class ClusterRun {
         servers().forEach(server -> awaitRoute(server, "/nacos/v1/console/health/readiness"));
         audit();
         assertRelease(row.last());
+    }
+
+    /** Runs {@code upgrade handover}, which must lose no write and fail no call. */
+    void handOver() throws IOException {
+        long from = System.currentTimeMillis();
+        softly.assertThat(driver.expect(0, "upgrade", "handover", FILE).text())
+                .contains("manages the servers again");
+        note("the handover took %d s".formatted((System.currentTimeMillis() - from) / 1000));
+        assertRelease(row.last());
+        judge("the handover", Judge.Period.ROLL, from);
+        Judge.failedCalls(Judge.Period.ROLL, figures().since(from)).forEach(softly::fail);
     }
 
     void cleanUp() throws IOException {

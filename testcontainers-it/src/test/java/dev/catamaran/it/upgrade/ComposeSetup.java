@@ -11,6 +11,9 @@ import java.util.stream.Stream;
 
 /** The examples of nacos-docker, started by {@code node/compose.sh}. */
 final class ComposeSetup extends ContainerSetup {
+    private static final String CONTAINERS =
+            "docker ps --all --format '{{.Names}} {{.ID}} {{.Image}}' | sort";
+
     ComposeSetup(Scenario row) throws IOException {
         super(row, row.isSingle() ? "standalone-derby" : "cluster-ip", "engine");
         if (!given) {
@@ -62,17 +65,48 @@ final class ComposeSetup extends ContainerSetup {
         if (row.has("final-files")) {
             useTheFinalFile();
         }
+        if (row.has("handover")) {
+            returnToTheOwnFile();
+        }
+    }
+
+    /** Follows "Hand over" of {@code docs/runbooks/compose.md}. */
+    private void returnToTheOwnFile() throws IOException {
+        softly.assertThat(driver.expect(3, "upgrade", "handover", FILE).text())
+                .contains("definition-image", "definition-data");
+        String own =
+                "cd '%s/catamaran-it'; own=%s.yaml; saved='%s'; "
+                        .formatted(folder, example, driver.folder().resolve(WORKSPACE));
+        node.shell(
+                own
+                        + """
+                        cat "$saved/secrets.env" >>.env
+                        docker compose -f $own -f "$saved/compose.changes.yaml" config --no-interpolate >merged
+                        mv merged $own
+                        """);
+        handOver();
+        String before = node.shell(CONTAINERS);
+        note("docker compose up on the operator's own file");
+        node.shell(own + "docker compose -f $own up -d");
+        softly.assertThat(node.shell(CONTAINERS)).as("the containers").isEqualTo(before);
+        endWrites();
+        audit();
+        note("replacing all servers at once from that file");
+        node.shell(
+                own
+                        + "docker compose -f $own up -d --force-recreate --no-deps nacos1 nacos2"
+                        + " nacos3");
+        assertServersReturn();
     }
 
     /** The file must describe what runs, and keep the records when the containers are replaced. */
     private void useTheFinalFile() throws IOException {
         Path file = driver.folder().resolve(WORKSPACE + "/compose.nacos2.yaml");
         String compose = "docker compose --file '" + file + "' ";
-        String list = "docker ps --all --format '{{.Names}} {{.ID}} {{.Image}}' | sort";
-        String before = node.shell(list);
+        String before = node.shell(CONTAINERS);
         note("docker compose up on the final file");
         node.shell(compose + "up -d");
-        softly.assertThat(node.shell(list)).as("the containers").isEqualTo(before);
+        softly.assertThat(node.shell(CONTAINERS)).as("the containers").isEqualTo(before);
 
         note("replacing all servers at once from the final file");
         node.shell(compose + "up -d --force-recreate --no-deps nacos1 nacos2 nacos3");

@@ -72,7 +72,7 @@ abstract class ContainerSetup extends ClusterRun {
                 "OPTIONS",
                 Stream.concat(
                                 Stream.of(row.way(), row.direction()),
-                                Stream.of("small", "hostile").filter(row::has))
+                                Stream.of("small", "hostile", "handover", "argo").filter(row::has))
                         .collect(Collectors.joining(" ")));
         variables.put("SETTINGS", String.join(" ", row.settings()));
         variables.put("NACOS_DOCKER", Supplies.path("catamaran.it.nacos-docker", "").toString());

@@ -4,6 +4,7 @@ import static dev.catamaran.it.upgrade.DriverCli.FILE;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,8 +17,7 @@ import java.util.stream.Stream;
 
 /** A StatefulSet or Deployment, started by {@code node/kubernetes.sh}. */
 final class KubernetesSetup extends ContainerSetup {
-    private static final String PODS =
-            "kubectl get pods -o 'custom-columns=:metadata.name,:metadata.uid'";
+    static final String PODS = "kubectl get pods -o 'custom-columns=:metadata.name,:metadata.uid'";
 
     /** The image of Nacos 3.x prints its secrets, and the driver has not started these pods. */
     private final List<Path> outputOfOriginalPods = new ArrayList<>();
@@ -113,6 +113,16 @@ final class KubernetesSetup extends ContainerSetup {
         return List.of(example.equals("deployment") ? "--deployment=nacos" : "--statefulset=nacos");
     }
 
+    /** The other rows end as the files of earlier releases do. */
+    @Override
+    void init(String target) throws IOException {
+        super.init(target);
+        if (!row.has("handover")) {
+            Path file = driver.folder().resolve(FILE);
+            Files.writeString(file, Files.readString(file).replace("  handover: true\n", ""));
+        }
+    }
+
     @Override
     void changeSetting() throws IOException {
         node.run(
@@ -155,6 +165,9 @@ final class KubernetesSetup extends ContainerSetup {
                     .content()
                     .contains("the registry is off");
             deleteEveryPod();
+        }
+        if (row.has("handover")) {
+            new ChartHandover(this).play();
         }
         if (row.has("final-files")) {
             switch (example) {

@@ -38,9 +38,9 @@ public record Scenario(
                 switch (setup) {
                     case "hosts-in-place", "hosts-separate" -> HOST_OPTIONS;
                     case "docker" -> "final-files|example=hosts";
-                    case "compose" -> "final-files|example=cluster-hostname";
+                    case "compose" -> "final-files|handover|example=cluster-hostname";
                     case "kubernetes" ->
-                            "final-files|faults|cluster-ip|hostile|example=(quick-start|deployment|actuator|operator)";
+                            "final-files|handover|argo|faults|cluster-ip|hostile|example=(quick-start|deployment|actuator|operator)";
                     case "commands" -> "";
                     default -> throw new IllegalArgumentException(id + ": unknown set-up " + setup);
                 };

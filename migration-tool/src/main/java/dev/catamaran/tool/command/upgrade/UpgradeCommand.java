@@ -14,6 +14,7 @@ import picocli.CommandLine.Spec;
             UpgradeInitCommand.class,
             UpgradeCheckCommand.class,
             UpgradeRollbackCommand.class,
+            UpgradeHandoverCommand.class,
             UpgradeRestartCommand.class,
             UpgradeCleanupCommand.class,
             UpgradeSettingsCommand.class,

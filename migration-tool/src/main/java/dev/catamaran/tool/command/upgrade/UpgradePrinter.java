@@ -30,6 +30,8 @@ record UpgradePrinter(CommandSpec verb, boolean json) {
     /** Neither done nor failed: the job waits in JRAFT for a person. */
     static final int UNCONFIRMED = 5;
 
+    static final String HANDED_OVER = "Your own tool manages the servers again.";
+
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss");
 
     /** The fields of {@code --json} after a run. */
@@ -80,6 +82,28 @@ record UpgradePrinter(CommandSpec verb, boolean json) {
             print(Map.of("outcome", Outcome.REFUSED, "message", why), List.of());
         }
         return Refusals.print(why, verb);
+    }
+
+    /** Prints the end of a handover that needed no restart. */
+    int handedOver(boolean hasDefinition, boolean dryRun) {
+        String text =
+                !hasDefinition
+                        ? "Nothing to hand over: only Kubernetes and Compose need this step."
+                        : dryRun
+                                ? "Your definition matches the running servers, so the handover"
+                                        + " would restart none."
+                                : "Handed over: your definition matches the running servers. "
+                                        + HANDED_OVER;
+        print(
+                Map.of("outcome", dryRun ? "PLANNED" : "HANDED_OVER", "message", text),
+                List.of(text));
+        return ExitCodes.DONE;
+    }
+
+    int unconfirmed(String why) {
+        String text = why + " Add --yes to continue.";
+        print(Map.of("outcome", Outcome.UNCONFIRMED, "message", text), List.of(text));
+        return UNCONFIRMED;
     }
 
     /** Prints the check with these of its notes. JSON has them all. */
@@ -145,12 +169,17 @@ record UpgradePrinter(CommandSpec verb, boolean json) {
         return commands;
     }
 
+    int ending(UpgradeJob.Ending ending, String again) {
+        return ending(ending, "restart ", again);
+    }
+
     /**
      * Prints how a run ended, and returns the exit code.
      *
+     * @param restartVerb the verb that resumes a job of restarts, with a blank at its end
      * @param again the arguments with which the job is found again; empty if it cannot be resumed
      */
-    int ending(UpgradeJob.Ending ending, String again) {
+    int ending(UpgradeJob.Ending ending, String restartVerb, String again) {
         Outcome outcome = ending.result().outcome();
         JobProgress progress = ending.result().progress();
         List<String> lines = new ArrayList<>(List.of(UpgradeReport.headline(ending.result())));
@@ -165,7 +194,7 @@ record UpgradePrinter(CommandSpec verb, boolean json) {
             lines.add(
                     "Go on:     catamaran upgrade "
                             + (progress.rollback() ? "rollback " : "")
-                            + (progress.restarts() ? "restart " : "")
+                            + (progress.restarts() ? restartVerb : "")
                             + again
                             + (outcome == Outcome.UNCONFIRMED ? " --yes" : ""));
             if (!progress.rollback()

@@ -10,12 +10,14 @@ import dev.catamaran.tool.job.NoJournalException;
 import dev.catamaran.tool.job.Worker;
 import dev.catamaran.tool.live.admin.OrderResult;
 import dev.catamaran.tool.live.admin.StatusText;
+import dev.catamaran.tool.upgrade.Handover;
 import dev.catamaran.tool.upgrade.JobProgress;
 import dev.catamaran.tool.upgrade.Platform;
 import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.driver.Admission;
 import dev.catamaran.tool.upgrade.driver.Driver;
 import dev.catamaran.tool.upgrade.driver.InheritedJob;
+import dev.catamaran.tool.upgrade.file.UpgradeFile;
 import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.kubernetes.JobLauncher;
 import dev.catamaran.tool.upgrade.live.UpgradeJob;
@@ -38,18 +40,21 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
-/** The options of upgrade, upgrade rollback and upgrade restart, and the run that they describe. */
+/** The options of the verbs that drive a cluster, and the run that they describe. */
 final class UpgradeRun {
 
     /** The verbs that drive a cluster. */
     enum Goal {
         UPGRADE,
         ROLLBACK,
-        RESTART
+        RESTART,
+        HANDOVER
     }
 
     private static final String FINALIZE = "After FINALIZED there is no rollback.";
     private static final String THIS_STEP = "This step cannot be undone.";
+    private static final String OUTAGE =
+            "The server must restart, and is down for 20 s to a minute.";
     private static final String REMAINING_STEPS =
             "The next step cannot be undone. Your confirmation also covers all later steps.";
 
@@ -127,10 +132,7 @@ final class UpgradeRun {
         try {
             JobLauncher.Result result = common.launch(session, words(goal));
             if (result.exitCode() == UpgradePrinter.UNCONFIRMED
-                    && typesYes(
-                            session.file().way() == Way.STAGED && session.file().then().isEmpty()
-                                    ? FINALIZE
-                                    : REMAINING_STEPS)) {
+                    && typesYes(question(session.file(), goal))) {
                 yes = true;
                 takeOver = false;
                 acceptMissing = false;
@@ -140,6 +142,13 @@ final class UpgradeRun {
         } catch (StepFailedException refusal) {
             return session.printer().refusal(String.valueOf(refusal.getMessage()));
         }
+    }
+
+    private static String question(UpgradeFile file, Goal goal) {
+        if (goal == Goal.HANDOVER) {
+            return OUTAGE;
+        }
+        return file.way() == Way.STAGED && file.then().isEmpty() ? FINALIZE : REMAINING_STEPS;
     }
 
     /** This run's verb and options, for a Job. */
@@ -186,11 +195,30 @@ final class UpgradeRun {
                 return drive(due, verb, goal);
             }
             Admission admission = job.admission(unfinished, inherited);
+            Optional<Handover> handover = platform.inspector().handover();
+            if (goal == Goal.HANDOVER) {
+                if (!admission.handoverNeedsRestart(handover, common.accepted())) {
+                    if (!dryRun && handover.isPresent()) {
+                        handover.get().complete();
+                    }
+                    return printer.handedOver(handover.isPresent(), dryRun);
+                }
+                if (session.file().way() == Way.SINGLE && !dryRun && !yes && !typesYes(OUTAGE)) {
+                    return printer.unconfirmed(OUTAGE);
+                }
+            } else if (goal == Goal.RESTART
+                    && handover.isPresent()
+                    && handover.get().blocksRestart()) {
+                throw new StepFailedException(
+                        "the handover is open, and the template has not been checked. Run catamaran"
+                                + " upgrade handover, which also restarts the servers");
+            }
             JobProgress progress =
                     switch (goal) {
                         case UPGRADE -> admission.upgrade(platform, common.accepted());
                         case ROLLBACK -> admission.rollback(platform.inspector()::targetRelease);
                         case RESTART -> admission.restart(platform);
+                        case HANDOVER -> admission.restartAny(platform);
                     };
             if (goal == Goal.ROLLBACK
                     && unfinished.isEmpty()
@@ -209,8 +237,16 @@ final class UpgradeRun {
             try (Journal journal = journals.open(System.getenv());
                     OrderlyExit exit = new OrderlyExit()) {
                 exit.watch();
+                if (goal == Goal.HANDOVER) {
+                    handover.orElseThrow().begin();
+                }
                 UpgradeJob.Ending ending =
                         job.run(journal, unfinished, progress, session::platform, options(printer));
+                if (goal == Goal.HANDOVER
+                        && ending.result().outcome() == Driver.Outcome.RESTARTED) {
+                    handover.orElseThrow().complete();
+                    ending = ending.with("Handover:  complete. " + UpgradePrinter.HANDED_OVER);
+                }
                 if (ending.result().outcome() != Driver.Outcome.UPGRADED
                         || session.file().then().isEmpty()
                         || until != null
@@ -226,6 +262,7 @@ final class UpgradeRun {
                     }
                     return printer.ending(
                             ending,
+                            goal == Goal.HANDOVER ? "handover " : "restart ",
                             session.source()
                                     + journals.again()
                                     + common.accepted().stream()

@@ -4,6 +4,7 @@ import static dev.catamaran.tool.upgrade.container.ContainerShell.HOME;
 import static dev.catamaran.tool.upgrade.container.DockerEngine.join;
 
 import dev.catamaran.tool.model.Member;
+import dev.catamaran.tool.upgrade.Handover;
 import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.compose.Workspace.Stage;
 import dev.catamaran.tool.upgrade.container.Container;
@@ -162,6 +163,9 @@ public final class ComposePlatform extends EnginePlatform {
      * changed.
      */
     private List<String> projectOf(Container container) {
+        if (ComposeHandover.hasBegun(workspace)) {
+            return workspace.ownProject();
+        }
         List<String> project =
                 new ArrayList<>(workspace.command(container.label("project.working_dir")));
         for (String source : container.label("project.config_files").split(",", -1)) {
@@ -187,7 +191,7 @@ public final class ComposePlatform extends EnginePlatform {
             if (!engine.imageId(image).equals(Optional.of(container.imageId()))) {
                 throw new IOException(
                         "%s names the image %s, which is not the one that runs. Name the running one, or use catamaran upgrade"
-                                .formatted(container.label("project.config_files"), image));
+                                .formatted(String.join(" ", projectOf(container)), image));
             }
         }
         super.stop(request, server);
@@ -240,6 +244,21 @@ public final class ComposePlatform extends EnginePlatform {
     @Override
     protected Optional<Container> trial(String address) throws IOException, InterruptedException {
         return container(Workspace.TRIAL);
+    }
+
+    @Override
+    public Optional<Handover> handover() {
+        return Optional.of(new ComposeHandover(engine, workspace, this::existing));
+    }
+
+    @Override
+    public List<String> summaryLines() {
+        Path source = workspace.sources().get(0);
+        return List.of(
+                "Handover:  still open. Merge %s into your Compose file, append secrets.env to its .env, and then run catamaran upgrade handover with the same file."
+                        .formatted(workspace.folder().resolve("compose.changes.yaml")),
+                "Warning:   until then, do not run docker compose up on %s. The old file would start the old release again, and a changed one would restart all servers at once."
+                        .formatted(source));
     }
 
     @Override

@@ -157,6 +157,13 @@ record Workspace(Path base, Compose compose, Optional<Node> companion) {
         return join(command(String.valueOf(sources().get(0).getParent())), "--file=" + file);
     }
 
+    /** The start of a Compose command on the operator's own files. */
+    List<String> ownProject() {
+        return join(
+                command(String.valueOf(sources().get(0).getParent())),
+                sources().stream().map(source -> "--file=" + source).toList());
+    }
+
     /** The start of a Compose command on the project, with this working directory. */
     List<String> command(String directory) {
         String name = "--project-name=" + compose.project();

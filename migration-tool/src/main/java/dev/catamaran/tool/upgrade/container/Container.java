@@ -166,7 +166,7 @@ public record Container(JsonNode json) {
     }
 
     /** The state of its health check: starting, healthy or unhealthy; empty if it has none. */
-    String health() {
+    public String health() {
         return json.at("/State/Health/Status").asString("");
     }
 }

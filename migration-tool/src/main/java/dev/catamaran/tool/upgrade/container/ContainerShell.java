@@ -107,14 +107,17 @@ public interface ContainerShell {
         Path jar = Files.createTempFile("catamaran-nacos2", ".jar");
         try {
             copy(HOME + "/" + ServerJar.PATH, jar);
-            String files =
-                    text("cd " + HOME + " && if [ -d plugins ]; then find -L plugins -type f; fi");
-            return Stream.concat(
-                            files.lines().filter(Plugins::isLoaded), Plugins.inJar(jar).stream())
-                    .toList();
+            return Stream.concat(pluginFiles().stream(), Plugins.inJar(jar).stream()).toList();
         } finally {
             Files.delete(jar);
         }
+    }
+
+    /** Those of {@link #nacosPlugins} that are files of their own. */
+    default List<String> pluginFiles() throws IOException, InterruptedException {
+        String files =
+                text("cd " + HOME + " && if [ -d plugins ]; then find -L plugins -type f; fi");
+        return files.lines().filter(Plugins::isLoaded).toList();
     }
 
     /**

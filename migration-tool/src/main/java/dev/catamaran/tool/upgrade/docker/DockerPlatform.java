@@ -324,6 +324,15 @@ public final class DockerPlatform extends EnginePlatform {
     }
 
     @Override
+    public List<String> summaryLines() {
+        return List.of(
+                "Warning:   your old docker run line would start the old release again, on the"
+                        + " upgraded data or on none. Replace it with the new one in "
+                        + saved.folder()
+                        + ".");
+    }
+
+    @Override
     public List<String> leftBehind(boolean upgraded) {
         List<String> left = new ArrayList<>();
         for (String address : upgraded ? file.addresses() : List.<String>of()) {

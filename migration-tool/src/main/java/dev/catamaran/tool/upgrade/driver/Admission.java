@@ -3,6 +3,7 @@ package dev.catamaran.tool.upgrade.driver;
 import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.tool.companion.SecurityNotes;
 import dev.catamaran.tool.release.NacosReleases;
+import dev.catamaran.tool.upgrade.Handover;
 import dev.catamaran.tool.upgrade.JobProgress;
 import dev.catamaran.tool.upgrade.Mark;
 import dev.catamaran.tool.upgrade.Observer;
@@ -21,6 +22,7 @@ import dev.catamaran.tool.upgrade.plan.Step;
 import dev.catamaran.tool.upgrade.plan.Stores;
 import dev.catamaran.tool.upgrade.plan.SwapPlanner;
 import dev.catamaran.tool.upgrade.restart.DoubleWrite;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -136,6 +138,18 @@ public record Admission(
 
     /** The progress with which a rolling restart begins or goes on. */
     public JobProgress restart(Platform platform) throws StepFailedException, InterruptedException {
+        if (observer.file().way() == Way.SINGLE && resumed(job -> true).isEmpty()) {
+            throw new StepFailedException(
+                    "a single server has no peer to take its clients. Restart it as you usually"
+                            + " do");
+        }
+        observer.say("note: " + SecurityNotes.ROTATION);
+        return restartAny(platform);
+    }
+
+    /** The same, also for a single server whose operator has agreed to the outage. */
+    public JobProgress restartAny(Platform platform)
+            throws StepFailedException, InterruptedException {
         refuseOtherDrivers();
         Optional<JobProgress> resumed = resumed(JobProgress::restarts);
         if (resumed.isPresent()) {
@@ -145,11 +159,6 @@ public record Admission(
                                 + " first");
             }
             return resumed.get();
-        }
-        if (observer.file().way() == Way.SINGLE) {
-            throw new StepFailedException(
-                    "a single server has no peer to take its clients. Restart it as you usually"
-                            + " do");
         }
         if (!observer.file().has(CommandName.STOP_SAME)) {
             throw new StepFailedException(
@@ -164,8 +173,10 @@ public record Admission(
                         "a healthy cluster",
                         Duration.ofSeconds(15),
                         () -> observer.state().unready(allowed)));
-        platform.inspector().traffic().describe().forEach(note -> observer.say("note: " + note));
-        observer.say("note: " + SecurityNotes.ROTATION);
+        platform.inspector()
+                .traffic()
+                .describe()
+                .forEach(note -> observer.say("note: " + note.replace(CheckResult.CALLERS, "")));
         String release =
                 observer.awaitState("a healthy cluster", now -> now.unready(allowed))
                         .nodes()
@@ -176,8 +187,34 @@ public record Admission(
         for (int number = 1; number <= observer.file().nodes().size(); number++) {
             steps.add(new Step(Step.Kind.RESTART, number, release, release));
         }
-        steps.add(new Step(Step.Kind.REBALANCE, 0, release, release));
+        if (observer.file().way() != Way.SINGLE) {
+            steps.add(new Step(Step.Kind.REBALANCE, 0, release, release));
+        }
         return JobProgress.of(false, steps, paused());
+    }
+
+    /**
+     * Checks the operator's definition of the servers, and returns whether the handover must
+     * restart them, or finish their restart.
+     */
+    public boolean handoverNeedsRestart(Optional<Handover> handover, Set<String> accepted)
+            throws IOException, StepFailedException, InterruptedException {
+        refuseOtherDrivers();
+        Optional<JobProgress> open = knownJob();
+        if (open.filter(job -> !job.restarts()).isPresent()) {
+            throw new StepFailedException(
+                    "an upgrade of this cluster has not ended. Finish it or roll it back first");
+        }
+        if (handover.isEmpty()) {
+            return false;
+        }
+        Handover.Result result = handover.get().check(accepted);
+        if (!result.findings().isEmpty()) {
+            throw StepFailedException.of(
+                    "the handover cannot begin, and no server was changed", result.findings());
+        }
+        result.notes().forEach(observer::warn);
+        return result.needsRestart() || open.isPresent();
     }
 
     private boolean writesTwice() throws StepFailedException, InterruptedException {

@@ -344,6 +344,7 @@ public final class Driver {
                             : job.mark(Mark.NODE).stream().toList());
             if (i == steps.size() - 1 && !job.progress().restarts()) {
                 job.once(CommandName.HAND_BACK, file.addresses().get(0));
+                blockOldRelease();
             }
             if (i == last) {
                 job.requireSameAfterReboot();
@@ -363,6 +364,19 @@ public final class Driver {
             return Outcome.RESTARTED;
         }
         return job.progress().rollback() ? Outcome.ROLLED_BACK : Outcome.UPGRADED;
+    }
+
+    /** Another tool may still know the old release, as helm rollback does. */
+    private void blockOldRelease() throws InterruptedException {
+        for (String node : job.progress().rollback() ? List.<String>of() : file.addresses()) {
+            try {
+                job.inspector().settingsControl().blockOldReleases(node);
+            } catch (IOException e) {
+                observer.warn(
+                        "an old release could still start on the data of %s: %s"
+                                .formatted(node, e.getMessage()));
+            }
+        }
     }
 
     private void returnToService(List<String> nodes)

@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param dir gets the report and the final manifest; relative to the upgrade file
  * @param image the image of Catamaran
  * @param podLabels for the pods that the driver adds, like {@code podAnnotations}
+ * @param handover whether the workload's rollouts are held from the end of an upgrade until {@code
+ *     upgrade handover}
  */
 public record Kubernetes(
         String context,
@@ -31,7 +33,8 @@ public record Kubernetes(
         String nacos2Image,
         Map<String, String> podLabels,
         Map<String, String> podAnnotations,
-        TargetPlugins plugins)
+        TargetPlugins plugins,
+        boolean handover)
         implements Deployment {
 
     /** A name in Kubernetes. It becomes a part of URLs and of kubectl's arguments. */
@@ -50,7 +53,8 @@ public record Kubernetes(
                     "image",
                     "nacos2-image",
                     "pod-labels",
-                    "pod-annotations");
+                    "pod-annotations",
+                    "handover");
 
     /** The key of a label or annotation. */
     private static final String METADATA_KEY =
@@ -82,7 +86,8 @@ public record Kubernetes(
                                 keys.get("pod-labels"),
                                 "([A-Za-z0-9]([\\w.-]{0,61}[A-Za-z0-9])?)?"),
                         metadata(keys.get("pod-annotations"), "(?s).*"),
-                        TargetPlugins.NONE);
+                        TargetPlugins.NONE,
+                        optional(keys, "handover", "true|false", "true or false").equals("true"));
         for (Node node : nodes) {
             if (!node.address().matches(read.workload + "-\\d+\\.[\\w.-]+:\\d+")
                     || !domain(node.address()).equals(domain(nodes.get(0).address()))) {
@@ -166,6 +171,7 @@ public record Kubernetes(
                 added.release(),
                 podLabels,
                 podAnnotations,
-                added);
+                added,
+                handover);
     }
 }

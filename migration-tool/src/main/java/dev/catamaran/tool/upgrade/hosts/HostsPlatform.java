@@ -430,7 +430,7 @@ public final class HostsPlatform implements ServerControl {
     }
 
     @Override
-    public List<String> javaNotes() {
+    public List<String> summaryLines() {
         Set<String> notes = new LinkedHashSet<>();
         for (String address : file.addresses()) {
             try {
@@ -442,7 +442,7 @@ public final class HostsPlatform implements ServerControl {
                 notes.add("the Java of %s could not be read.".formatted(address));
             }
         }
-        return List.copyOf(notes);
+        return notes.stream().map("Java:      "::concat).toList();
     }
 
     private Optional<String> secretFileNote(String address) {

@@ -155,6 +155,30 @@ class ApiClient implements ObjectReader {
         return patch(kind, name, Json.of(List.of(operation)), false);
     }
 
+    /**
+     * Gives up the fields that the driver has changed in a workload and its Services. They keep
+     * their values, and a server-side apply, such as that of Helm 4, can change them without a
+     * conflict.
+     */
+    void giveUpFields(Workload workload) throws IOException, InterruptedException {
+        giveUpFields(workload.kind(), get(workload.kind(), workload.name()));
+        for (JsonNode service : workload.ownServices(list(Kind.SERVICE))) {
+            giveUpFields(Kind.SERVICE, service);
+        }
+    }
+
+    private void giveUpFields(Kind kind, JsonNode object) throws IOException, InterruptedException {
+        String path = "/metadata/managedFields";
+        List<JsonNode> all = Json.list(object, path);
+        List<JsonNode> others =
+                all.stream()
+                        .filter(one -> !Json.text(one, "/manager").equals("catamaran"))
+                        .toList();
+        if (others.size() < all.size()) {
+            change(kind, Json.name(object), Workload.add(path, others));
+        }
+    }
+
     /** Adds an ephemeral container to a running pod. It can end, but never be removed. */
     void addEphemeralContainer(Pod pod, JsonNode container, boolean dryRun)
             throws IOException, InterruptedException {

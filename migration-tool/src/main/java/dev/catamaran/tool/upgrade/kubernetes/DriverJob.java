@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -58,11 +59,17 @@ record DriverJob(PodTemplates templates) {
      *
      * @param services those that lead to the servers
      * @param filters whether it may add the ephemeral containers of the packet filter
+     * @param configMaps those that the final files repeat
      */
-    List<JsonNode> rights(List<String> services, Optional<String> then, boolean filters) {
+    List<JsonNode> rights(
+            List<String> services,
+            Optional<String> then,
+            boolean filters,
+            List<String> configMaps) {
         ObjectNames names = templates.names();
         List<String> servers = names.pods(templates.workload().replicas());
-        List<String> helpers = List.of(names.trial(), names.probe());
+        List<String> helpers = new ArrayList<>(List.of(names.trial(), names.probe()));
+        IntStream.range(0, servers.size()).mapToObj(names::imageKeeper).forEach(helpers::add);
         // no names mean all pods, since those of a Deployment cannot be known
         List<String> pods =
                 templates.target().isDeployment()
@@ -87,6 +94,9 @@ record DriverJob(PodTemplates templates) {
         allow(rules, Kind.POD, "/log", "get", List.of(names.companionPod()));
         String own = "get create patch delete";
         allow(rules, Kind.CONFIG_MAP, "", own, List.of(names.servers()));
+        if (!configMaps.isEmpty()) {
+            allow(rules, Kind.CONFIG_MAP, "", "get", configMaps);
+        }
         List<String> secrets =
                 new ArrayList<>(
                         List.of(

@@ -2,13 +2,17 @@ package dev.catamaran.tool.upgrade.kubernetes;
 
 import dev.catamaran.tool.live.nacos.ServerApi;
 import dev.catamaran.tool.upgrade.file.YamlText;
+import dev.catamaran.tool.upgrade.platform.Resources;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -23,6 +27,12 @@ final class FinalFiles {
     /** Not named .yaml, so that kubectl can apply the folder. */
     static final String PATCH = "manifest.patch";
 
+    private static final String SEPARATOR = "---\n";
+
+    /** The annotations that Kubernetes and kubectl write. */
+    private static final String NOTED =
+            "(deployment|kubectl|pv|volume|volume\\.beta)\\.kubernetes\\.io/.*";
+
     private FinalFiles() {}
 
     /** The files' texts by their names. The StatefulSet and its Services are the upgraded ones. */
@@ -34,26 +44,45 @@ final class FinalFiles {
         ObjectNode placed = (ObjectNode) secret.deepCopy();
         placed.withObject("/metadata").set("namespace", statefulSet.at("/metadata/namespace"));
         Map<String, String> files = new LinkedHashMap<>();
-        String manifest = objects.stream().map(YamlText::of).collect(Collectors.joining("---\n"));
-        String head = "# Nacos as it runs now. It needs the Secret of " + SECRET + ".\n";
-        files.put(MANIFEST, head + manifest);
+        String head = "# Nacos as it runs now. It needs the Secret of %s, and %s/volumes.yaml.\n";
+        files.put(MANIFEST, head.formatted(SECRET, ForGit.FOLDER) + documents(objects));
         files.put(SECRET, "# The variables of Nacos, with its secrets.\n" + YamlText.of(placed));
         if (isOfHelm(statefulSet)) {
-            // charts join repository and tag with a colon, which also suits NAME@sha256:DIGEST
-            int colon = image.lastIndexOf(':');
-            ObjectNode named = Json.object().put("repository", image.substring(0, colon));
-            named.put("tag", image.substring(colon + 1));
-            ObjectNode values = Json.object().set("image", named);
-            values.putObject("nacos").set("image", named);
-            files.put(
-                    VALUES,
-                    """
-                    # Add this to every helm upgrade, with -f. The charts of nacos-k8s have either key.
-                    # Helm keeps the envFrom that the driver added; a new installation needs it too.
-                    """
-                            + YamlText.of(values));
+            files.put(VALUES, values(image));
         }
         return files;
+    }
+
+    static String documents(List<JsonNode> objects) {
+        return objects.stream().map(YamlText::of).collect(Collectors.joining(SEPARATOR));
+    }
+
+    /** Adds the Secrets of an earlier job's file that the template still refers to. */
+    static String withEarlierSecrets(String file, String earlier, JsonNode template) {
+        StringBuilder all = new StringBuilder(file);
+        for (String name : ForGit.referred(template, "secret")) {
+            String line = "\n  name: " + name + "\n";
+            Stream.of(earlier.split("(?m)^" + SEPARATOR, -1))
+                    .filter(document -> document.contains(line) && !file.contains(line))
+                    .forEach(document -> all.append(SEPARATOR).append(document));
+        }
+        return all.toString();
+    }
+
+    static String values(String image) {
+        // charts join repository and tag with a colon, which also suits NAME@sha256:DIGEST
+        int colon = image.lastIndexOf(':');
+        boolean hasTag = colon > image.lastIndexOf('/');
+        ObjectNode named =
+                Json.object().put("repository", hasTag ? image.substring(0, colon) : image);
+        named.put("tag", hasTag ? image.substring(colon + 1) : "latest");
+        ObjectNode values = Json.object().set("image", named);
+        values.putObject("nacos").set("image", named);
+        return """
+        # Add this to every helm upgrade, with -f. The charts of nacos-k8s have either key.
+        # They have no values for the other changes, which git/helm/post-render.sh adds.
+        """
+                + YamlText.of(values);
     }
 
     /**
@@ -68,7 +97,7 @@ final class FinalFiles {
             return Optional.empty();
         }
         return Optional.of(
-                "The data is not durable yet: the next helm upgrade would start the server on the chart's empty volume. First make the chart mount the claim %s at %s."
+                "The data is not durable yet: the next helm upgrade would start the server on the chart's empty volume. Use the driver's post-renderer, or make the chart mount the claim %s at %s."
                         .formatted(new ObjectNames(workload.name()).data(), Workload.DATA));
     }
 
@@ -83,7 +112,7 @@ final class FinalFiles {
                         "Change the chart before the next helm upgrade, which would restore probes"
                                 + " that Nacos 3.x fails. In its probes, "
                                 + ServerApi.healthPathAdvice()
-                                + ", or move to chart 1.0.0 of nacos-k8s.")
+                                + ", or use the driver's post-renderer.")
                 : Optional.empty();
     }
 
@@ -98,33 +127,55 @@ final class FinalFiles {
     }
 
     /** An object without what Kubernetes has noted in it. */
-    private static JsonNode declared(Kind kind, JsonNode live) {
+    static JsonNode declared(Kind kind, JsonNode live) {
         ObjectNode object = kind.named(Json.name(live));
         ObjectNode metadata =
                 ((ObjectNode) live.path("metadata").deepCopy())
                         .retain("name", "namespace", "labels", "annotations");
         if (metadata.get("annotations") instanceof ObjectNode annotations) {
-            annotations.remove("deployment.kubernetes.io/revision");
-            annotations.remove("kubectl.kubernetes.io/last-applied-configuration");
+            annotations.remove(
+                    annotations.propertyNames().stream()
+                            .filter(key -> key.matches(NOTED))
+                            .toList());
+        }
+        object.set("metadata", metadata);
+        if (kind == Kind.CONFIG_MAP) {
+            return object.setAll(((ObjectNode) live.deepCopy()).retain("data", "binaryData"));
         }
         ObjectNode spec = (ObjectNode) live.path("spec").deepCopy();
         if (!spec.path("clusterIP").asString("").equals("None")) {
             spec.remove(List.of("clusterIP", "clusterIPs"));
         }
-        return object.set("metadata", metadata).set("spec", spec);
+        spec.remove("volumeName");
+        if (spec.has("template")) {
+            metadata.withObject("/annotations")
+                    .put(RolloutHold.APPLIED, PodTemplates.digest(spec.path("template")));
+        }
+        // a declared partition would end the hold of an open handover
+        if (spec.at("/updateStrategy/rollingUpdate") instanceof ObjectNode rolling
+                && rolling.path("partition").asInt(0) == 0) {
+            rolling.remove("partition");
+        }
+        return object.set("spec", spec);
     }
 
     /** The smallest change to the operator's manifest that gives it this template. */
     static String patch(Workload workload, JsonNode template) {
-        ObjectNode spec =
-                ((ObjectNode) workload.json().path("spec").deepCopy()).set("template", template);
-        JsonNode changes = difference("spec", WorkloadEdits.declaredSpec(workload), spec);
         return """
         # What the upgrade has changed, as a strategic merge patch for kustomize or kubectl patch.
         # It needs the Secret of %s. %s shows any ports that the Services have got.
         """
                         .formatted(SECRET, MANIFEST)
-                + YamlText.of(workload.kind().named(workload.name()).set("spec", changes));
+                + YamlText.of(changes(workload, template));
+    }
+
+    /** The same as an object. */
+    static ObjectNode changes(Workload workload, JsonNode template) {
+        ObjectNode spec =
+                ((ObjectNode) workload.json().path("spec").deepCopy()).set("template", template);
+        return workload.kind()
+                .named(workload.name())
+                .set("spec", difference("spec", WorkloadEdits.declaredSpec(workload), spec));
     }
 
     private static JsonNode difference(String field, JsonNode before, JsonNode after) {
@@ -159,5 +210,133 @@ final class FinalFiles {
         earlier.keySet()
                 .forEach(name -> changed.addObject().set(key, name).put("$patch", "delete"));
         return changed;
+    }
+
+    /** The files that describe the upgraded pods without the driver's Secret, for Git. Pure. */
+    static final class ForGit {
+
+        static final String FOLDER = "git";
+
+        /** The names that {@link Workload#servicePatch} and {@link Workload#consolePatch} give. */
+        private static final String ADDED_PORT = "(client|server)-grpc|console-\\d+";
+
+        private ForGit() {}
+
+        /**
+         * The files' texts by their paths.
+         *
+         * @param before the workload that ran the earlier release
+         * @param after the workload as it is now, without the hold
+         * @param configMaps those that its template refers to
+         * @param claims the one that the driver has added, if any
+         */
+        static Map<String, String> of(
+                Workload before,
+                String earlierRelease,
+                Workload after,
+                List<JsonNode> services,
+                List<JsonNode> configMaps,
+                List<JsonNode> claims) {
+            List<JsonNode> own = new ArrayList<>();
+            List<JsonNode> added = new ArrayList<>();
+            for (JsonNode map : configMaps) {
+                (PluginVolume.isPart(Json.name(map), after.name()) ? added : own)
+                        .add(declared(Kind.CONFIG_MAP, map));
+            }
+            claims.forEach(claim -> added.add(declared(Kind.CLAIM, claim)));
+            services.forEach(service -> own.add(declared(Kind.SERVICE, service)));
+            own.add(declared(after.kind(), after.json()));
+
+            Map<String, String> files = new LinkedHashMap<>();
+            files.put(
+                    "manifest.yaml",
+                    """
+                    # Nacos as it runs now, in place of your manifest. It needs volumes.yaml, and these Secrets: %s.
+                    # Like your own files, it has any password that they keep in a ConfigMap or in the template.
+                    """
+                                    .formatted(
+                                            String.join(", ", referred(after.template(), "secret")))
+                            + documents(own));
+            files.put(
+                    "volumes.yaml",
+                    """
+                    # The plugins and the claim that the driver has added, if any. A new installation needs them first.
+                    # Apply them with kubectl apply --server-side, since plugins are too large for an annotation or a Helm release.
+                    """
+                            + documents(added.isEmpty() ? List.of(emptyList()) : added));
+            files.put(
+                    "from-" + earlierRelease + "/kustomization.yaml",
+                    component(before, after, services));
+            files.put("helm/values.yaml", values(Json.text(after.nacos(), "/image")));
+            files.put("helm/plugin.yaml", Resources.text("kubernetes/helm-plugin.yaml"));
+            files.put("helm/post-render.sh", Resources.text("kubernetes/post-render.sh"));
+            return files;
+        }
+
+        private static JsonNode emptyList() {
+            return Json.of(Map.of("apiVersion", "v1", "kind", "List", "items", List.of()));
+        }
+
+        /** The names of the objects that a template refers to. The kind is configMap or secret. */
+        static Set<String> referred(JsonNode template, String kind) {
+            Set<String> names = new TreeSet<>();
+            for (String field : List.of(kind, kind + "Ref", kind + "KeyRef")) {
+                template.findValues(field)
+                        .forEach(
+                                one ->
+                                        names.add(
+                                                one.path("secretName")
+                                                        .asString(Json.text(one, "/name"))));
+            }
+            names.remove("");
+            return names;
+        }
+
+        private static String component(Workload before, Workload after, List<JsonNode> services) {
+            ObjectNode component =
+                    Json.object()
+                            .put("apiVersion", "kustomize.config.k8s.io/v1alpha1")
+                            .put("kind", "Component");
+            ArrayNode patches = component.putArray("patches");
+            ObjectNode workload = changes(before, after.template());
+            workload.withObject("/metadata/annotations")
+                    .put(RolloutHold.APPLIED, PodTemplates.digest(after.template()));
+            addPatch(patches, workload);
+            for (JsonNode service : services) {
+                ObjectNode patch = Kind.SERVICE.named(Json.name(service));
+                List<JsonNode> ports = Json.list(service, "/spec/ports");
+                if (ports.stream().anyMatch(port -> Json.text(port, "/name").matches(ADDED_PORT))) {
+                    for (JsonNode port : ports) {
+                        // clients derive the node port of gRPC, and Kubernetes may choose the
+                        // others
+                        ObjectNode copy = (ObjectNode) port.deepCopy();
+                        patch.withArray("/spec/ports")
+                                .add(
+                                        Json.text(port, "/name").equals("client-grpc")
+                                                ? copy
+                                                : copy.without("nodePort"));
+                    }
+                }
+                if (service.at("/spec/publishNotReadyAddresses").asBoolean(false)) {
+                    patch.withObject("/spec").put("publishNotReadyAddresses", true);
+                }
+                if (patch.has("spec")) {
+                    addPatch(patches, patch);
+                }
+            }
+            return """
+            # What the upgrade has changed, as a kustomize component. It overrides the chart's values, also the image.
+            # Apply the folders of several upgrades in the order of their releases.
+            """
+                    + YamlText.of(component);
+        }
+
+        private static void addPatch(ArrayNode patches, ObjectNode patch) {
+            ObjectNode entry = patches.addObject();
+            entry.putObject("target")
+                    .put("kind", Json.text(patch, "/kind"))
+                    .put("name", Json.name(patch));
+            entry.put("patch", YamlText.of(patch));
+        }
     }
 }

@@ -173,12 +173,39 @@ record HelperPods(ApiClient api, Waiter waiter, PodTemplates templates) {
         }
     }
 
-    /**
-     * The name that a new pod would show for an image, once admission policies have rewritten it.
-     */
-    String admittedImage(String image) throws IOException, InterruptedException {
+    /** Whether the template names the pod's image, once admission policies have rewritten it. */
+    boolean runsImageOfTemplate(Pod pod) throws IOException, InterruptedException {
+        String image = Json.text(templates.workload().nacos(), "/image");
+        String running =
+                pod.image(templates.workload().container()).replace(InPlaceStop.SUFFIX, "");
         JsonNode probe = Json.pod(templates.names().probe(), templates.probe("", List.of(image)));
-        return new Pod(api.tryPod(probe)).image("nacos-0");
+        return image.equals(running) || new Pod(api.tryPod(probe)).image("nacos-0").equals(running);
+    }
+
+    /**
+     * Keeps these images, and the operator's, on the servers' nodes until {@link #removeLeftovers}.
+     * The kubelet deletes only images without a container, and an ended pod takes no room.
+     */
+    void keepImages(List<String> images) throws IOException, InterruptedException {
+        List<String> nodes =
+                api.pods(templates.addresses()).stream()
+                        .map(Pod::node)
+                        .distinct()
+                        .sorted()
+                        .toList();
+        for (String node : nodes) {
+            String name = templates.names().imageKeeper(nodes.indexOf(node));
+            if (api.findPod(name)
+                    .filter(pod -> pod.node().equals(node) && pod.hasImages())
+                    .isEmpty()) {
+                JsonNode keeper = templates.probe(node, images);
+                WorkloadEdits.useLocalImages(keeper);
+                keeper.at("/spec/containers")
+                        .forEach(one -> PodTemplates.setCommand((ObjectNode) one, List.of("true")));
+                create(name, leanest(keeper));
+                waiter.forHelper(name, Pod::hasImages);
+            }
+        }
     }
 
     /** A shell in one of the Nacos images that a probe was made with. */
@@ -200,6 +227,9 @@ record HelperPods(ApiClient api, Waiter waiter, PodTemplates templates) {
         remove(templates.names().trial());
         api.delete(Kind.SECRET, templates.names().trial());
         remove(templates.names().probe());
+        for (int number = 0; number < templates.addresses().size(); number++) {
+            remove(templates.names().imageKeeper(number));
+        }
     }
 
     private void create(String name, JsonNode template) throws IOException, InterruptedException {

@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -47,7 +48,7 @@ public final class JobLauncher {
 
     /** Lists the files that come back: the newest report, and the final files. */
     private static final String RESULTS =
-            "cd %s && { ls -t %s/*/report.html | head -n 1; ls %s/*; true; } 2>/dev/null"
+            "cd %s && { ls -t %s/*/report.html | head -n 1; find %s -type f; true; } 2>/dev/null"
                     .formatted(Workspace.MOUNTED, Workspace.JOBS, Workspace.FINAL);
 
     private final Path source;
@@ -182,17 +183,21 @@ public final class JobLauncher {
                     "with pod-labels, the driver's pods would be selected as servers",
                     "leave out the labels that the workload and its Services select, in " + source);
         }
+        List<String> configMaps =
+                new ArrayList<>(FinalFiles.ForGit.referred(workload.template(), "configMap"));
         for (TargetPlugins plugins : List.of(file.plugins(), file.thenPlugins())) {
+            PluginVolume volume = new PluginVolume(target.workload(), plugins);
+            configMaps.addAll(volume.parts());
             Path directory = source.toAbsolutePath().resolveSibling(".").normalize();
-            List<Finding> faults =
-                    new PluginVolume(target.workload(), plugins).upload(kubectl, directory);
+            List<Finding> faults = volume.upload(kubectl, directory);
             if (!faults.isEmpty()) {
                 throw StepFailedException.of("the driver cannot start", faults);
             }
         }
         List<String> services = own.stream().map(Json::name).toList();
         boolean filters = file.packetFilter() && kubectl.mayAddEphemeralContainers();
-        List<JsonNode> objects = new ArrayList<>(job.rights(services, file.then(), filters));
+        List<JsonNode> objects =
+                new ArrayList<>(job.rights(services, file.then(), filters, configMaps));
 
         objects.add(Json.secret(name, input));
         // first and apart, because kubectl goes on after an object that is refused
@@ -328,6 +333,9 @@ public final class JobLauncher {
             Files.createDirectories(copy.resolveSibling(".").normalize());
             String path = Workspace.MOUNTED + "/" + result;
             PrivateFile.replace(copy, inPod(pod, "cat " + path).getBytes(UTF_8));
+            if (result.endsWith(".sh")) {
+                Files.setPosixFilePermissions(copy, PosixFilePermissions.fromString("rwx------"));
+            }
             out = replacePath(out, path, copy);
         }
         return replacePath(out, FILE, source);

@@ -169,7 +169,7 @@ final class KubernetesCheck {
 
     /** The StatefulSet without what an earlier run has changed in it. */
     private JsonNode operatorsStatefulSet() throws IOException, InterruptedException {
-        ObjectNode live = (ObjectNode) api.get(Kind.of(target), target.workload());
+        ObjectNode live = RolloutHold.without(api.workload(target));
         ObjectNames names = new ObjectNames(target.workload());
         // without the budget, the template is what an earlier upgrade has left
         boolean begun = file.hasMembers() || api.has(Kind.DISRUPTION_BUDGET, names.upgrade());

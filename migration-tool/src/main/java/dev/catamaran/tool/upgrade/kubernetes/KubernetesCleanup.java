@@ -21,6 +21,11 @@ record KubernetesCleanup(Kubectl kubectl, Kubernetes target, List<String> addres
                     "the upgrade has not ended, and needs these files. Finish it or roll it back"
                             + " first");
         }
+        if (RolloutHold.isOpen(kubectl.workload(target)) && kubectl.hasClaim(name)) {
+            throw new IOException(
+                    "the handover is still open, and the claim has its files. Run catamaran upgrade"
+                            + " handover first");
+        }
         List<Leftover> all = new ArrayList<>();
         // first, so that no rollback can begin without the old data
         if (kubectl.hasClaim(name)) {

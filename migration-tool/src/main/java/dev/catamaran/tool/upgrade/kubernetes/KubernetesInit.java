@@ -84,7 +84,8 @@ public record KubernetesInit(
                         nacos2Image,
                         Map.of(),
                         Map.of(),
-                        TargetPlugins.NONE);
+                        TargetPlugins.NONE,
+                        true);
         String first = name + "-0";
         if (workload.nacos().has("envFrom") || workload.nacos().findValue("valueFrom") != null) {
             String environ = kubectl.exec(target, first, Workload.PRINT_VARIABLES);

@@ -7,6 +7,7 @@ import dev.catamaran.tool.companion.Nacos3Settings;
 import dev.catamaran.tool.live.HostNames;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.release.NacosReleases;
+import dev.catamaran.tool.upgrade.Handover;
 import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.TrafficControl;
 import dev.catamaran.tool.upgrade.container.ContainerSettings;
@@ -60,6 +61,7 @@ public final class KubernetesPlatform implements ServerControl {
     private final PodNetworks networks;
     private final FormerAddresses former;
     private final ServiceEndpoints services;
+    private final PodTraffic traffic;
     private boolean proved;
     private @Nullable ApiClient client;
     private @Nullable Parts parts;
@@ -94,6 +96,7 @@ public final class KubernetesPlatform implements ServerControl {
         this.networks = new PodNetworks(this::api, context);
         this.former = new FormerAddresses(networks, context);
         this.services = new ServiceEndpoints(this::api, target, file.addresses());
+        this.traffic = new PodTraffic(context, services, networks);
         if (file.nodes().size() == 1) {
             // a single server often has no Service that names its pod
             HostNames.askFirst(this::podAddress);
@@ -128,7 +131,7 @@ public final class KubernetesPlatform implements ServerControl {
 
     @Override
     public TrafficControl traffic() {
-        return new PodTraffic(file, services, networks);
+        return traffic;
     }
 
     @Override
@@ -266,6 +269,14 @@ public final class KubernetesPlatform implements ServerControl {
     @Override
     public void backUp(Request request, ServerRole server)
             throws IOException, InterruptedException {
+        try {
+            parts().helpers().keepImages(ReleaseImages.named(file.via(), target.nacos2Image()));
+        } catch (IOException e) {
+            throw new IOException(
+                    "the images for the next start and for an undo are not on the nodes: "
+                            + e.getMessage(),
+                    e);
+        }
         if (server == ServerRole.NACOS1) {
             parts().pods().prepareStop(pod(request));
         } else {
@@ -384,17 +395,44 @@ public final class KubernetesPlatform implements ServerControl {
         }
         with.set().release(template.map(WithSecret::template), with.pods().all());
         with.pods().signalPeerFinders("CONT");
+        Workload after =
+                new Workload(RolloutHold.without(api().workload(target)), target.container());
+        List<JsonNode> own = after.ownServices(api().list(Kind.SERVICE));
         if (template.isPresent()) {
-            writeFinalFiles(with, template.get(), image);
+            writeFinalFiles(with, after, own, template.get(), image);
+        }
+        // also after a rollback, since the files of the upgrade would start its release again
+        writeGitFiles(with, after, own);
+    }
+
+    private void writeGitFiles(Parts with, Workload after, List<JsonNode> own)
+            throws IOException, InterruptedException {
+        List<JsonNode> configMaps = new ArrayList<>();
+        for (String name : FinalFiles.ForGit.referred(after.template(), "configMap")) {
+            api().find(Kind.CONFIG_MAP, name).ifPresent(configMaps::add);
+        }
+        List<JsonNode> claims =
+                WorkloadEdits.hasAddedClaim(after.template())
+                        ? List.of(api().get(Kind.CLAIM, new ObjectNames(target.workload()).data()))
+                        : List.of();
+        String earlier = with.settings().process().version().replaceFirst("[^\\d.].*", "");
+        for (var one :
+                FinalFiles.ForGit.of(with.workload(), earlier, after, own, configMaps, claims)
+                        .entrySet()) {
+            workspace.writeFinal(FinalFiles.ForGit.FOLDER + "/" + one.getKey(), one.getValue());
         }
     }
 
-    private void writeFinalFiles(Parts with, WithSecret last, String image)
+    private void writeFinalFiles(
+            Parts with, Workload after, List<JsonNode> own, WithSecret last, String image)
             throws IOException, InterruptedException {
         Workload before = with.workload();
-        JsonNode live = api().workload(target).json();
-        List<JsonNode> services = before.ownServices(api().list(Kind.SERVICE));
-        Map<String, String> files = FinalFiles.of(live, services, last.secretObject(), image);
+        JsonNode live = after.json();
+        Map<String, String> files = FinalFiles.of(live, own, last.secretObject(), image);
+        String earlier = workspace.readFinal(FinalFiles.SECRET);
+        files.computeIfPresent(
+                FinalFiles.SECRET,
+                (name, text) -> FinalFiles.withEarlierSecrets(text, earlier, after.template()));
         files.put(FinalFiles.PATCH, FinalFiles.patch(before, last.template()));
         String warning =
                 FinalFiles.probeWarning(before, live).map(text -> "# " + text + "\n").orElse("");
@@ -473,13 +511,18 @@ public final class KubernetesPlatform implements ServerControl {
     private String advice(Parts with, boolean upgraded) throws IOException, InterruptedException {
         Workload live = api().workload(target);
         String onDelete =
-                !target.isDeployment() && !live.strategy().equals(with.workload().strategy())
+                !target.isDeployment()
+                                && !RolloutHold.isOpen(live)
+                                && !live.strategy().equals(with.workload().strategy())
                         ? " The StatefulSet keeps updateStrategy OnDelete, since some pods differ"
                                 + " from its template. Delete them one at a time before you change"
                                 + " that."
                         : "";
         if (upgraded && OperatorWorkload.made(with.workload())) {
             return OperatorWorkload.advice(target) + onDelete;
+        }
+        if (RolloutHold.isOpen(live) && upgraded) {
+            return "";
         }
         if (upgraded) {
             boolean helm = FinalFiles.isOfHelm(with.workload().json());
@@ -505,6 +548,28 @@ public final class KubernetesPlatform implements ServerControl {
                         + " the driver made keep an idle container until you delete them, one at a"
                         + " time."
                 : onDelete;
+    }
+
+    @Override
+    public List<String> summaryLines() throws IOException, InterruptedException {
+        Workload live = api().workload(target);
+        String files =
+                "%s/%s/%s".formatted(target.dir(), Workspace.FINAL, FinalFiles.ForGit.FOLDER);
+        String warning =
+                "Warning:   do not start the old release on the upgraded data. Your old manifest"
+                    + " and chart values would, and so would helm rollback, kubectl rollout undo,"
+                    + " and a helm upgrade --atomic that fails before one has succeeded.";
+        return RolloutHold.isOpen(live)
+                ? List.of(
+                        "Handover:  still open, so no new template replaces a pod. Apply the files in %s with your own tool, and then run catamaran upgrade handover with the same file."
+                                .formatted(files),
+                        warning)
+                : List.of(warning);
+    }
+
+    @Override
+    public Optional<Handover> handover() throws IOException {
+        return Optional.of(new KubernetesHandover(api(), context, target));
     }
 
     @Override

@@ -55,6 +55,11 @@ record ObjectNames(String statefulSet) {
         return statefulSet + "-upgrade-probe";
     }
 
+    /** The ended pod that keeps the images on the node of the server with this number. */
+    String imageKeeper(int number) {
+        return probe() + "-" + number;
+    }
+
     List<String> pods(int replicas) {
         return IntStream.range(0, replicas).mapToObj(n -> statefulSet + "-" + n).toList();
     }

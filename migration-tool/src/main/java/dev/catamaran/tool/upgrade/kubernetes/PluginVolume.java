@@ -35,6 +35,17 @@ record PluginVolume(String workload, TargetPlugins plugins) {
         return "%s-plugins-%s-%d".formatted(workload, plugins.id(), number);
     }
 
+    static boolean isPart(String configMap, String workload) {
+        return configMap.matches(workload + "-plugins-\\w+-\\d");
+    }
+
+    /** The names of all ConfigMaps that these plugins may have. */
+    List<String> parts() {
+        return IntStream.range(0, plugins.jars().isEmpty() ? 0 : MAX_PARTS)
+                .mapToObj(this::part)
+                .toList();
+    }
+
     /** Stores the jars from the operator's machine, and returns what prevents that. */
     List<Finding> upload(Kubectl kubectl, Path directory) throws IOException, InterruptedException {
         PluginJars jars = new PluginJars(directory, plugins);

@@ -98,6 +98,10 @@ record Pod(JsonNode json) {
         return status(container).path("state").has("running");
     }
 
+    boolean hasPassedStartup(String container) {
+        return status(container).path("started").asBoolean(false);
+    }
+
     boolean isTerminated(String container) {
         return status(container).path("state").has("terminated");
     }
@@ -118,6 +122,11 @@ record Pod(JsonNode json) {
     /** Whether a pull has failed. The kubelet repeats it, so a server's pod may still start. */
     boolean cannotPull() {
         return waitsFor("ImagePullBackOff");
+    }
+
+    /** Whether a container refers to a Secret, a ConfigMap or a key that does not exist. */
+    boolean lacksObject() {
+        return waitsFor("CreateContainerConfigError");
     }
 
     /** Whether its node has refused or evicted it. */

@@ -140,9 +140,30 @@ final class PodNetworks implements PacketFilter.Nodes {
                                 pod.get().name(),
                                 running.isPresent() ? running.get() : start(pod.get()));
         Bash renewing = script -> shell.run("touch " + USED + "\n" + script);
-        return Optional.of(
-                new PacketFilter.Network(
-                        renewing, "", Json.text(pod.get().json(), "/status/hostIP")));
+        return Optional.of(new PacketFilter.Network(renewing, "", probes(pod.get(), address)));
+    }
+
+    /** The ports at which the rules refuse clients. */
+    Set<Integer> filteredPorts(String address) {
+        int port = Member.parse(address).orElseThrow().port();
+        return Set.of(port, port + 1000);
+    }
+
+    private PacketFilter.Probes probes(Pod pod, String address) {
+        Set<Integer> ports = new TreeSet<>();
+        Set<String> paths = new TreeSet<>();
+        for (JsonNode container : pod.json().at("/spec/containers")) {
+            for (String kind : PodTemplates.PROBES) {
+                ports.add(Workload.probedPort(container, container.path(kind)));
+                // the rules match the beginning of a request
+                paths.add(
+                        Json.text(container.path(kind), "/httpGet/path")
+                                .replaceFirst("(?s)[^\\w/.-].*", ""));
+            }
+        }
+        ports.retainAll(filteredPorts(address));
+        paths.remove("");
+        return new PacketFilter.Probes(Json.text(pod.json(), "/status/hostIP"), ports, paths);
     }
 
     boolean hasContainer(String address) throws IOException, InterruptedException {

@@ -21,16 +21,17 @@ record PodRestart(
         Pod old = waiter.forPod(name, pod -> !pod.isDeleted());
         Workload workload = api.workload(target);
         String image = Json.text(workload.nacos(), "/image");
-        String running = old.image(target.container()).replace(InPlaceStop.SUFFIX, "");
-        HelperPods helpers =
-                new HelperPods(api, waiter, new PodTemplates(workload, target, addresses));
-        if (!image.equals(running) && !helpers.admittedImage(image).equals(running)) {
+        if (!new HelperPods(api, waiter, new PodTemplates(workload, target, addresses))
+                .runsImageOfTemplate(old)) {
             throw new IOException(
                     "the StatefulSet names the image %s, which is not the one that runs. Name the running one, or use catamaran upgrade"
                             .formatted(image));
         }
         signalPeerFinders(name, "STOP");
-        if (!former.retire(old) && runsNacos3) {
+        if (RolloutHold.isOpen(workload) && workload.hasOutdatedPods()) {
+            new RolloutHold(api, waiter, workload).allowNewPods();
+        }
+        if (!former.retire(old) && runsNacos3 && addresses.size() > 1) {
             new InPlaceStop(api, waiter, addresses.size(), log).stop(old, target.container());
         }
         api.delete(old, STOP_SECONDS);
@@ -39,6 +40,11 @@ record PodRestart(
     }
 
     void awaitStart(String name) throws IOException, InterruptedException {
+        if (addresses.size() == 1) {
+            // it stays in its Services, so it needs its packet filter before it is Ready
+            waiter.untilStarted(name);
+            return;
+        }
         // the pod is still out of its Services, for which a readiness gate would wait
         waiter.untilProbed(name, Pod::passesProbes);
         signalPeerFinders(name, "CONT");

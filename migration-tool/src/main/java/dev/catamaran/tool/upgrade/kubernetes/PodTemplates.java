@@ -49,6 +49,7 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
     /** Begins the name of a variable that stands in for one of the operator's. */
     static final String OWN_PREFIX = "UPGRADED_";
 
+    private static final String NAMESPACE = "UPGRADE_NAMESPACE";
     private static final String SETTINGS_JSON = "SPRING_APPLICATION_JSON";
     private static final String SETTINGS = "/etc/catamaran-settings";
 
@@ -237,11 +238,35 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
      * @param name of its Secret, and the value of its label {@code app}
      */
     WithSecret helper(String name, Map<String, String> variables, ContainerSettings settings) {
+        ObjectNode template = likeServer(name);
+        ObjectNode nacos = nacos(template).put("image", target.nacos2Image());
+        nacos.set("resources", helperResources("512Mi"));
+        new PluginVolume(workload.name(), target.plugins()).addTo(template, nacos);
+        Map<String, String> secret = overlay(nacos, name, variables, settings);
+        WorkloadEdits.useLocalImages(template);
+        return stamped(template, name, secret);
+    }
+
+    /** A pod with the image, variables and files that a server would get, which only waits. */
+    ObjectNode withoutServer() {
+        ObjectNode template = likeServer(names().probe());
+        template.withObject("/spec").put("restartPolicy", "Never");
+        setCommand(
+                nacos(template).set("resources", helperResources("16Mi")), List.of("sleep", "900"));
+        return template;
+    }
+
+    private ObjectNode likeServer(String name) {
         ObjectNode template = helperPod(name);
         ObjectNode nacos = (ObjectNode) workload.nacos().deepCopy();
         nacos.retain(
-                "name", "env", "envFrom", "imagePullPolicy", "volumeMounts", "securityContext");
-        nacos.put("image", target.nacos2Image());
+                "name",
+                "image",
+                "env",
+                "envFrom",
+                "imagePullPolicy",
+                "volumeMounts",
+                "securityContext");
         Optional<JsonNode> conf = workload.mountAt(MountPoints.CONF);
         if (conf.isPresent() && !workload.volume(conf.get()).has("hostPath")) {
             JsonNode mount = conf.get();
@@ -255,12 +280,8 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
         Json.remove(nacos, "volumeMounts", workload::isPeerFinder);
         Json.remove(nacos, "volumeMounts", mount -> MountPoints.isWritten(mountPath(mount)));
         addVolumes(template, nacos);
-        nacos.set("resources", helperResources("512Mi"));
-        new PluginVolume(workload.name(), target.plugins()).addTo(template, nacos);
-        Map<String, String> secret = overlay(nacos, name, variables, settings);
         template.withArray("/spec/containers").add(nacos);
-        WorkloadEdits.useLocalImages(template);
-        return stamped(template, name, secret);
+        return template;
     }
 
     /**
@@ -413,7 +434,19 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
                 "initContainers",
                 init -> Json.list(init, "/volumeMounts").stream().anyMatch(workload::isPeerFinder));
         if (addresses.size() > 1) {
-            setVariable(nacos, "NACOS_SERVERS", String.join(" ", addresses));
+            String servers = String.join(" ", addresses);
+            if (target.handover()) {
+                // a copy in another namespace must not join these servers
+                Json.remove(nacos, "env", entry -> Json.text(entry, "/name").equals(NAMESPACE));
+                Json.addNamed(nacos, "env", NAMESPACE)
+                        .withObject("/valueFrom/fieldRef")
+                        .put("apiVersion", "v1")
+                        .put("fieldPath", "metadata.namespace");
+                servers =
+                        servers.replace(
+                                "." + target.namespace() + ".svc", ".$(" + NAMESPACE + ").svc");
+            }
+            setVariable(nacos, "NACOS_SERVERS", servers);
         }
         if (workload.mountAt(DATA).isEmpty()) {
             mount(template, nacos, DATA, "nacos-data", Map.of("emptyDir", Map.of()));
@@ -439,7 +472,7 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
                 List.of("sh", "-c", script, "supervise", server.key(), "" + server.stopSeconds));
     }
 
-    private static void setCommand(ObjectNode container, List<String> words) {
+    static void setCommand(ObjectNode container, List<String> words) {
         container.set("command", Json.of(words.stream().map(Json::literal).toList()));
     }
 

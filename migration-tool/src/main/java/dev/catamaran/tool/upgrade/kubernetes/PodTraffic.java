@@ -1,14 +1,23 @@
 package dev.catamaran.tool.upgrade.kubernetes;
 
+import dev.catamaran.tool.upgrade.Ticker;
 import dev.catamaran.tool.upgrade.TrafficControl;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
 import dev.catamaran.tool.upgrade.file.Way;
+import dev.catamaran.tool.upgrade.plan.CheckResult;
+import dev.catamaran.tool.upgrade.platform.PlatformContext;
 import dev.catamaran.tool.upgrade.traffic.PacketFilter;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Keeps clients away from a pod by two means: it leaves the Services, and it gets a packet filter
@@ -21,16 +30,23 @@ final class PodTraffic implements TrafficControl {
                 + " pods can read old configs, and an acknowledged write can be lost. Beside Nacos"
                 + " 1.x, each replacement also takes up to three minutes longer.";
 
+    private static final String WITHOUT_FILTER_ALONE =
+            "Without a packet filter, consumers get short lists after the restart, until the"
+                    + " providers have registered again.";
+
     private final UpgradeFile file;
     private final ServiceEndpoints services;
     private final PodNetworks networks;
     private final PacketFilter filter;
+    private final FilterTrial trial;
+    private volatile boolean works = true;
 
-    PodTraffic(UpgradeFile file, ServiceEndpoints services, PodNetworks networks) {
-        this.file = file;
+    PodTraffic(PlatformContext context, ServiceEndpoints services, PodNetworks networks) {
+        this.file = context.file();
         this.services = services;
         this.networks = networks;
         this.filter = new PacketFilter(file, networks);
+        this.trial = new FilterTrial(file.addresses(), networks, filter, context.ticker());
     }
 
     @Override
@@ -70,6 +86,10 @@ final class PodTraffic implements TrafficControl {
         Optional<String> pod = networks.runningPod(address).map(Pod::uid);
         try {
             if (access != Access.EVERYONE) {
+                works = trial.failure().isEmpty();
+                if (!works) {
+                    return false;
+                }
                 networks.startContainers();
             }
             return filter.restrict(address, access);
@@ -84,7 +104,7 @@ final class PodTraffic implements TrafficControl {
 
     @Override
     public boolean canDelayWrites(String address) {
-        return filter.canDelayWrites(address);
+        return works && filter.canDelayWrites(address);
     }
 
     @Override
@@ -115,11 +135,16 @@ final class PodTraffic implements TrafficControl {
                                 + "the Services %s also select the label %s, which only the other pods have."
                                         .formatted(names, ServiceEndpoints.LABEL));
             }
-            Optional<String> obstacle = networks.obstacle();
+            Optional<String> obstacle = trial.failure();
             if (obstacle.isPresent()) {
                 notes.add(
-                        "The pods get no packet filter, because %s. %s"
-                                .formatted(obstacle.get(), WITHOUT_FILTER));
+                        CheckResult.CALLERS
+                                + "The pods get no packet filter, because %s. %s"
+                                        .formatted(
+                                                obstacle.get(),
+                                                file.way() == Way.SINGLE
+                                                        ? WITHOUT_FILTER_ALONE
+                                                        : WITHOUT_FILTER));
             } else {
                 notes.add(
                         ROUTINE
@@ -132,5 +157,102 @@ final class PodTraffic implements TrafficControl {
             notes.add("The Services or pods cannot be read: " + e.getMessage());
         }
         return notes;
+    }
+
+    /**
+     * Tries the packet filter in each pod before any rule refuses a call. A node's kernel may lack
+     * nftables, and the kubelet's probes may come from an address that the rules do not admit. The
+     * kubelet would then kill a healthy server. Thread-safe.
+     */
+    private static final class FilterTrial {
+        private static final Duration POLL = Duration.ofMillis(500);
+
+        private final List<String> addresses;
+        private final PodNetworks networks;
+        private final PacketFilter filter;
+        private final Ticker ticker;
+        private boolean tried;
+        private Optional<String> failure = Optional.empty();
+
+        FilterTrial(
+                List<String> addresses, PodNetworks networks, PacketFilter filter, Ticker ticker) {
+            this.addresses = addresses;
+            this.networks = networks;
+            this.filter = filter;
+            this.ticker = ticker;
+        }
+
+        /** Why the pods must go without the filter. It is found out once. */
+        synchronized Optional<String> failure() throws IOException, InterruptedException {
+            if (networks.obstacle().isPresent()) {
+                return networks.obstacle();
+            }
+            if (!tried) {
+                try {
+                    failure = run();
+                } catch (IOException e) {
+                    failure = Optional.of("it cannot be tried (%s)".formatted(e.getMessage()));
+                }
+                tried = true;
+            }
+            return failure;
+        }
+
+        private Optional<String> run() throws IOException, InterruptedException {
+            Map<String, Duration> waits = new TreeMap<>();
+            try {
+                for (String address : addresses) {
+                    Optional<Pod> pod = networks.runningPod(address);
+                    if (pod.isPresent()) {
+                        Duration wait = timeToNextProbe(pod.get(), networks.filteredPorts(address));
+                        if (!filter.countProbes(address, wait.plusMinutes(1))) {
+                            return Optional.of(
+                                    "the kernel of %s has no nftables".formatted(pod.get().node()));
+                        }
+                        waits.put(address, wait);
+                    }
+                }
+                long beganMs = ticker.nowMs();
+                for (Map.Entry<String, Duration> wait : waits.entrySet()) {
+                    while (!wait.getValue().isZero() && !filter.hasCountedProbe(wait.getKey())) {
+                        if (ticker.nowMs() - beganMs > wait.getValue().toMillis()) {
+                            return Optional.of(
+                                    "the kubelet's probes come neither from the node's address nor"
+                                            + " from the pod's gateway, so the filter would refuse"
+                                            + " them");
+                        }
+                        ticker.pause(POLL);
+                    }
+                }
+                return Optional.empty();
+            } finally {
+                for (String address : waits.keySet()) {
+                    filter.endCount(address);
+                }
+            }
+        }
+
+        /** How long to wait for a probe at one of these ports; zero if none is due soon. */
+        private static Duration timeToNextProbe(Pod pod, Set<Integer> ports) {
+            Set<Long> periods = new TreeSet<>();
+            for (JsonNode container : pod.json().at("/spec/containers")) {
+                String name = Json.text(container, "/name");
+                long age = Duration.between(pod.started(name), Instant.now()).toSeconds();
+                for (String kind : PodTemplates.PROBES) {
+                    JsonNode probe = container.path(kind);
+                    boolean isStarting =
+                            container.has("startupProbe") && !pod.hasPassedStartup(name);
+                    if (kind.equals("startupProbe") == isStarting
+                            && ports.contains(Workload.probedPort(container, probe))
+                            && age > probe.path("initialDelaySeconds").asLong(0)) {
+                        periods.add(probe.path("periodSeconds").asLong(10));
+                    }
+                }
+            }
+            return periods.stream()
+                    .findFirst()
+                    .map(period -> Duration.ofSeconds(2 * period + 10))
+                    .orElse(Duration.ZERO);
+        }
     }
 }

@@ -34,6 +34,20 @@ record Waiter(ObjectReader objects, Duration limit, Ticker ticker) {
         }
     }
 
+    /** Waits until the workload's controller has seen this generation of it. */
+    void untilObserved(Workload workload, long generation)
+            throws IOException, InterruptedException {
+        until(
+                "the %s's controller".formatted(workload.kind().title),
+                () ->
+                        objects.get(workload.kind(), workload.name())
+                                                .at("/status/observedGeneration")
+                                                .asLong(0)
+                                        >= generation
+                                ? ""
+                                : "it has not seen the new template");
+    }
+
     /** Waits for a pod of this name that is as wanted, and gives up at once if it is stuck. */
     Pod forPod(String name, Predicate<Pod> wanted) throws IOException, InterruptedException {
         return forPod(name, wanted, Pod::isStuck);
@@ -41,7 +55,10 @@ record Waiter(ObjectReader objects, Duration limit, Ticker ticker) {
 
     /** Waits for a pod that no controller replaces, and that runs before any server has stopped. */
     Pod forHelper(String name, Predicate<Pod> wanted) throws IOException, InterruptedException {
-        return forPod(name, wanted, pod -> pod.isStuck() || pod.cannotPull() || pod.isRejected());
+        return forPod(
+                name,
+                wanted,
+                pod -> pod.isStuck() || pod.cannotPull() || pod.lacksObject() || pod.isRejected());
     }
 
     private Pod forPod(String name, Predicate<Pod> wanted, Predicate<Pod> hopeless)

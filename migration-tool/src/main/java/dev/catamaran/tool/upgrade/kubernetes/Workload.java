@@ -224,11 +224,60 @@ record Workload(JsonNode json, String container) {
     }
 
     private int target(JsonNode port) {
-        JsonNode target = port.has("targetPort") ? port.path("targetPort") : port.path("port");
-        if (target.isString()) {
-            target = Json.named(nacos().path("ports"), target.asString()).path("containerPort");
-        }
-        return target.asInt(0);
+        return portNumber(port.has("targetPort") ? port.path("targetPort") : port.path("port"));
+    }
+
+    /** The number of a port of the Nacos container, which may be given by its name. */
+    int portNumber(JsonNode port) {
+        return portNumber(nacos(), port);
+    }
+
+    private static int portNumber(JsonNode container, JsonNode port) {
+        return (port.isString()
+                        ? Json.named(container.path("ports"), port.asString()).path("containerPort")
+                        : port)
+                .asInt(0);
+    }
+
+    /** The port that the kubelet calls for a container's probe; 0 if it calls none. */
+    static int probedPort(JsonNode container, JsonNode probe) {
+        return portNumber(container, probe.findPath("port"));
+    }
+
+    /** Whether a pod was made from an earlier template. The status must be current. */
+    boolean hasOutdatedPods() {
+        return json.at("/status/updatedReplicas").asInt(0) < replicas();
+    }
+
+    /** Whether a StatefulSet has made this pod from its present template. */
+    boolean isOfTemplate(Pod pod) {
+        return pod.json()
+                .at("/metadata/labels/controller-revision-hash")
+                .equals(json.at("/status/updateRevision"));
+    }
+
+    /** Whether the next pod would find this pod's data, as far as that outlives a pod. */
+    boolean mountsDataOf(Pod pod) {
+        Workload running =
+                new Workload(
+                        Json.object().set("spec", Json.object().set("template", pod.json())),
+                        container);
+        Optional<JsonNode> old =
+                running.mountAt(DATA).filter(mount -> outlivesPod(running.volume(mount)));
+        return old.isEmpty()
+                || mountAt(DATA)
+                        .map(mount -> source(mount, pod))
+                        .equals(Optional.of(running.source(old.get(), pod)));
+    }
+
+    private List<JsonNode> source(JsonNode mount, Pod pod) {
+        JsonNode volume =
+                isClaim(mount) && !volume(mount).has("persistentVolumeClaim")
+                        ? Json.named(pod.json().at("/spec/volumes"), Json.text(mount, "/name"))
+                        : volume(mount);
+        JsonNode unnamed =
+                volume.deepCopy() instanceof ObjectNode copy ? copy.without("name") : volume;
+        return List.of(unnamed, mount.path("subPath"), mount.path("subPathExpr"));
     }
 
     /** An operation of a JSON Patch that sets a field or appends to a list. */

@@ -3,6 +3,7 @@ package dev.catamaran.tool.upgrade.kubernetes;
 import static dev.catamaran.tool.upgrade.kubernetes.Workload.add;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -97,12 +98,7 @@ record WorkloadControl(ApiClient api, Waiter waiter, PodTemplates templates) {
     private void setAndAwait(JsonNode template) throws IOException, InterruptedException {
         long generation =
                 set(template, interimStrategy(), false).at("/metadata/generation").asLong();
-        Waiter.Condition seen =
-                () ->
-                        live().at("/status/observedGeneration").asLong(0) >= generation
-                                ? ""
-                                : "it has not seen the new template";
-        waiter.until("the StatefulSet's controller", seen);
+        waiter.untilObserved(workload(), generation);
     }
 
     /** Asks the API server whether it would take a template. */
@@ -113,7 +109,12 @@ record WorkloadControl(ApiClient api, Waiter waiter, PodTemplates templates) {
     private JsonNode set(JsonNode template, JsonNode strategy, boolean dryRun)
             throws IOException, InterruptedException {
         JsonNode first = add("/spec/" + workload().strategyKey(), strategy);
-        JsonNode patch = Json.of(List.of(first, add("/spec/template", template)));
+        List<JsonNode> changes = new ArrayList<>(List.of(first, add("/spec/template", template)));
+        if (workload().kind() == Kind.DEPLOYMENT) {
+            // the handover of an earlier job may still be open
+            changes.add(add("/spec/paused", false));
+        }
+        JsonNode patch = Json.of(changes);
         return api.patch(workload().kind(), workload().name(), patch, dryRun);
     }
 
@@ -153,6 +154,16 @@ record WorkloadControl(ApiClient api, Waiter waiter, PodTemplates templates) {
                 markAsCurrent(pods);
             }
             set(isDeployment ? live : next, current ? strategy : interimStrategy(), false);
+            Workload left = api.workload(templates.target());
+            RolloutHold hold = new RolloutHold(api, waiter, left);
+            if (templates.target().handover()
+                    && !PodTemplates.digest(next).isEmpty()
+                    && !RolloutHold.isApplied(left)) {
+                hold.take(strategy);
+            } else if (current) {
+                hold.release();
+            }
+            api.giveUpFields(left);
         }
         api.delete(Kind.DISRUPTION_BUDGET, names().upgrade());
         if (pods.stream().noneMatch(Pod::isTransitional)) {

@@ -81,7 +81,15 @@ record Workspace(Path root) {
     }
 
     void writeFinal(String name, String text) throws IOException {
-        new SavedFiles(root.resolve(FINAL), "").write(name, text);
+        Path file = root.resolve(FINAL).resolve(name);
+        new SavedFiles(file.resolveSibling(".").normalize(), "")
+                .write(String.valueOf(file.getFileName()), text);
+    }
+
+    /** The text of a final file; empty if no job has written it. */
+    String readFinal(String name) throws IOException {
+        Path file = root.resolve(FINAL).resolve(name);
+        return Files.exists(file) ? Files.readString(file) : "";
     }
 
     private Path folder(String name) throws IOException {

@@ -31,6 +31,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * A run of the driver as a job in the journal. A cluster has one unfinished job at most, found by
@@ -63,7 +64,18 @@ public record UpgradeJob(
             Driver.Result result,
             Optional<Path> report,
             List<String> harm,
-            List<String> summary) {}
+            List<String> summary) {
+
+        /** The same with one more line in the summary. */
+        public Ending with(String line) {
+            return new Ending(
+                    job,
+                    result,
+                    report,
+                    harm,
+                    Stream.concat(summary.stream(), Stream.of(line)).toList());
+        }
+    }
 
     /**
      * This cluster's unfinished job.
@@ -206,10 +218,21 @@ public record UpgradeJob(
         boolean upgraded = result.outcome() == Driver.Outcome.UPGRADED;
         List<String> left =
                 progress.restarts() ? List.of() : platform.inspector().leftBehind(upgraded);
-        List<String> javas = upgraded ? platform.inspector().javaNotes() : List.of();
+        List<String> lines = upgraded ? summaryLines(platform) : List.of();
         UpgradeReport report =
-                new UpgradeReport(id, observer.file().addresses(), result, events, left, javas);
+                new UpgradeReport(id, observer.file().addresses(), result, events, left, lines);
         return new Ending(id, result, write(report, folder), report.harm(), report.summary());
+    }
+
+    private static List<String> summaryLines(Platform platform) {
+        try {
+            return platform.inspector().summaryLines();
+        } catch (IOException e) {
+            return List.of("Warning:   the state of the servers cannot be read: " + e.getMessage());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return List.of();
+        }
     }
 
     private static Path folder(Job job) {

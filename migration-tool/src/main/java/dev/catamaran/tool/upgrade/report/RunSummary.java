@@ -24,7 +24,8 @@ final class RunSummary {
 
     private RunSummary() {}
 
-    static List<String> lines(Driver.Result result, List<Event> events, List<String> javaNotes) {
+    static List<String> lines(
+            Driver.Result result, List<Event> events, List<String> platformLines) {
         List<JobProgress.StepResult> done = result.progress().done();
         if ((done.isEmpty() && result.progress().failures().isEmpty())
                 || result.outcome() == Driver.Outcome.REFUSED) {
@@ -56,7 +57,7 @@ final class RunSummary {
                                 "Gaps:      " + gaps(events),
                                 "Missing:   " + missing(events) + ".",
                                 "Next:      " + next(result.outcome())));
-        lines.addAll(lines.size() - 1, javaNotes.stream().map("Java:      "::concat).toList());
+        lines.addAll(lines.size() - 1, platformLines);
         if (result.outcome() != Driver.Outcome.UPGRADED) {
             lines.addAll(
                     0,

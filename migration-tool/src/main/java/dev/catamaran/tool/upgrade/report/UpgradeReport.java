@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * A job as one HTML page that needs nothing from elsewhere.
  *
  * @param leftBehind what the platform has put on the nodes
- * @param javaNotes which servers run on a Java that the driver has copied
+ * @param platformLines what the platform adds to the summary
  */
 public record UpgradeReport(
         String job,
@@ -30,7 +30,7 @@ public record UpgradeReport(
         Driver.Result result,
         List<Event> events,
         List<String> leftBehind,
-        List<String> javaNotes) {
+        List<String> platformLines) {
 
     private static final String STYLE =
             """
@@ -114,7 +114,7 @@ public record UpgradeReport(
     }
 
     public List<String> summary() {
-        return RunSummary.lines(result, events, javaNotes);
+        return RunSummary.lines(result, events, platformLines);
     }
 
     public List<String> harm() {

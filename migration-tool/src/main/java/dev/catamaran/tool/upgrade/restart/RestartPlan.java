@@ -39,6 +39,13 @@ final class RestartPlan {
         switch (facts.step().kind()) {
             case REPLACE, RETURN -> plan.restartSingleServer();
             case RESTORE -> plan.restartAllServers();
+            case RESTART -> {
+                if (facts.cluster().nodes().size() == 1) {
+                    plan.restartSingleServer();
+                } else {
+                    plan.restartOneOfACluster();
+                }
+            }
             default -> plan.restartOneOfACluster();
         }
         plan.addIf(facts.is(UNDO), Action.command(CommandName.AFTER_NODE, Stage.STARTED));
@@ -215,7 +222,7 @@ final class RestartPlan {
         add(Outage.END);
         addIf(facts.is(ROLLBACK), SingleServerData.RELEASE_OLD_JOB);
         add(Readiness.AWAIT_READY, CatchUp.REFRESH_LISTS, EphemeralSnapshot.RESTORE_EDITS);
-        addIf(facts.is(UPGRADE), Readiness.REQUIRE_FINGERPRINT);
+        addIf(!goesBack(), Readiness.REQUIRE_FINGERPRINT);
         add(awaitProbes(), Readiness.SETTLE);
     }
 

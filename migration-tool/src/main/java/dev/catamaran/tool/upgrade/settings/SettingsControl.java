@@ -56,6 +56,9 @@ public interface SettingsControl {
         return Result.UNSUPPORTED;
     }
 
+    /** Marks a server's upgraded data, so that an old release fails at its start there. */
+    default void blockOldReleases(String address) throws IOException, InterruptedException {}
+
     /** Takes the warm-up that the upgrade has turned on out of the operator's own file. */
     default void removeWarmup(String address) throws IOException, InterruptedException {}
 }

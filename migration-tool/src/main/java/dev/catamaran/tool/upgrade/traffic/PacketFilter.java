@@ -34,6 +34,7 @@ public final class PacketFilter implements TrafficControl {
 
     private static final String NO_FILTER = "none";
     private static final String OPEN = "everyone";
+    private static final String COUNT = "_count";
 
     private static final String COST =
             "clients can reach a server while it stops and starts. For some seconds they may then"
@@ -43,14 +44,20 @@ public final class PacketFilter implements TrafficControl {
      * A node's network.
      *
      * @param pid a process whose network namespace the shell must enter; empty for its own
-     * @param kubelet the address of the machine whose probes must pass; empty outside Kubernetes
      */
-    public record Network(Bash shell, String pid, String kubelet) {
+    public record Network(Bash shell, String pid, Probes probes) {
 
         public Network(Bash shell, String pid) {
-            this(shell, pid, "");
+            this(shell, pid, new Probes("", Set.of(), Set.of()));
         }
     }
+
+    /**
+     * The kubelet's probes, which must pass.
+     *
+     * @param node the address of the pod's node; empty outside Kubernetes
+     */
+    public record Probes(String node, Set<Integer> ports, Set<String> paths) {}
 
     /** How a platform reaches its nodes. */
     public interface Nodes {
@@ -135,6 +142,22 @@ public final class PacketFilter implements TrafficControl {
         }
     }
 
+    /** Counts the kubelet's probes that would pass, and refuses nothing. False without a filter. */
+    public boolean countProbes(String address, Duration lifetime)
+            throws IOException, InterruptedException {
+        return !call(address, address, new Rules(COUNT, "count", lifetime, Set.of()))
+                .equals(NO_FILTER);
+    }
+
+    public boolean hasCountedProbe(String address) throws IOException, InterruptedException {
+        return !call(address, address, new Rules(COUNT, "counted", TIMEOUT, Set.of()))
+                .equals(NO_FILTER);
+    }
+
+    public void endCount(String address) throws IOException, InterruptedException {
+        call(address, address, new Rules(COUNT, OPEN, TIMEOUT, Set.of()));
+    }
+
     private void probeOnce() throws IOException, InterruptedException {
         for (String node : file.addresses()) {
             if (!probed.contains(node) && nodes.network(node).isPresent()) {
@@ -180,7 +203,11 @@ public final class PacketFilter implements TrafficControl {
         variables.put("name", "catamaran_" + server.port() + rules.suffix());
         InetAddress ip = nodes.resolve(address);
         variables.put("address", file.way() == Way.SINGLE ? "" : ip.getHostAddress());
-        variables.put("kubelet", network.get().kubelet());
+        Probes probes = network.get().probes();
+        variables.put("kubelet", probes.node());
+        variables.put(
+                "probe_ports", probes.ports().stream().map(String::valueOf).collect(joining(" ")));
+        variables.put("probe_paths", String.join(" ", probes.paths()));
         variables.put("port", Integer.toString(server.port()));
         Stream<String> ports = file.addresses().stream().map(one -> "" + member(one).port());
         variables.put("ports", ports.distinct().collect(joining(" ")));

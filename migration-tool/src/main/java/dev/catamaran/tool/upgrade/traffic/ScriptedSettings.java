@@ -16,7 +16,8 @@ public abstract class ScriptedSettings implements SettingsControl {
     /** The scripts' functions. */
     public static final String SCRIPT =
             Resources.text("settings/change-live.sh")
-                    + Resources.text("settings/reload-configs.sh");
+                    + Resources.text("settings/reload-configs.sh")
+                    + Resources.text("settings/block-old-releases.sh");
 
     private static final Pattern RESULT = Pattern.compile("(?m)^result=([A-Z_]+)$");
 
@@ -77,6 +78,13 @@ public abstract class ScriptedSettings implements SettingsControl {
     public Result switchConfigReloader(String address, String contextPath, boolean on)
             throws IOException, InterruptedException {
         return call(address, "switch_reloader", on ? "on" : "off", address, contextPath);
+    }
+
+    @Override
+    public void blockOldReleases(String address) throws IOException, InterruptedException {
+        if (call(address, "block_old_releases") != Result.RELOADED) {
+            throw new IOException("no Nacos runs in the home");
+        }
     }
 
     private Result call(String address, String... arguments)

@@ -20,6 +20,8 @@ kubernetes:
   pod-annotations: {}
   # Gets the report, and the manifest to use afterwards.
   dir: catamaran-upgrade
+  # After the upgrade, no new template replaces a pod until catamaran upgrade handover has checked it.
+  handover: true
 
 nodes:
 %s

@@ -6,6 +6,7 @@
 #                delay drops clients' naming writes, which TCP then sends again
 #                proxy keeps this machine's proxies from the server, which may run elsewhere
 #                probe changes nothing, and also prints the load balancers and its own rules that it sees
+#                count only counts the probes that would pass; counted prints "none" until one has come
 #   name         of the table or chain
 #   address      the server's IP address in the member list; empty to filter all addresses
 #   port         its HTTP port; gRPC clients use the one 1000 above it, and servers the next
@@ -13,6 +14,7 @@
 #   context      the context path
 #   driver       the driver's IP address
 #   kubelet      in a pod, the address of its node, whose probes must pass; else empty
+#   probe_ports  the ports that those probes call, and probe_paths the paths that they get
 #   peers        the IP addresses of all servers
 #   proxies      a pattern for the names of proxy programs
 #   proxy_users  the ids of the users that run proxies here
@@ -44,6 +46,15 @@ probe_sources() {
     { ip -4 route show default; ip -6 route show default; } | awk '$2 == "via" { print $3 }'
 }
 
+# A single server stays in its Services, and a call through a NodePort has the kubelet's address too.
+probe_rules() {
+    local one
+    [ -z "$address" ] || { rule in return from="$1" && return; }
+    for one in $probe_paths; do rule in return from="$1" text="GET $one"; done
+    for one in GET POST PUT DELETE; do rule in reject from="$1" port="$port" text="$one /"; done
+    for one in $probe_ports; do rule in return from="$1" port="$one"; done
+}
+
 fence_rules() {
     local one
     if [ "$action" = isolated ]; then
@@ -57,7 +68,8 @@ fence_rules() {
     fi
     # the clients of a floating address have no other server to try
     [ -z "$own_address" ] || rule in return not-to="$own_address"
-    for one in $driver $(probe_sources); do rule in return from="$one"; done
+    for one in $driver; do rule in return from="$one"; done
+    for one in $(probe_sources); do probe_rules "$one"; done
     rule in return loopback port="$port"
     [[ $action = *peers ]] || rule in reject port="$port"
     for one in $peers; do rule in return from="$one" port="$port"; done
@@ -77,8 +89,13 @@ drop_writes() {
 
 # A proxy on a server's host has a peer's address, so its packets are matched by user as they leave.
 rules() {
-    local one user
+    local one user source
     case $action in
+    count)
+        for source in $(probe_sources); do
+            for one in $probe_ports; do rule in counter from="$source" port="$one" syn; done
+        done
+        ;;
     delay)
         for one in $driver $peers; do rule in return from="$one"; done
         drop_writes in port="$port"
@@ -96,7 +113,7 @@ rules() {
     esac
 }
 
-# rule in|out return|reject|drop MATCH...
+# rule in|out return|reject|drop|counter MATCH...
 rule() { "${program}_rule" "$@"; }
 
 nftables_rule() {
@@ -207,7 +224,10 @@ balancers() {
             if ($4 != own && $4 !~ /^(127\.|::1$)/) print "floating=" $4 }'
 }
 
-if program=nftables && action=probe nftables_script | privileged nft --check -f /dev/stdin 2>/dev/null; then
+if [ "$action" = counted ]; then
+    [[ $(privileged nft list table inet "$name") = *'packets '[1-9]* ]] && echo nftables || echo none
+    exit
+elif program=nftables && action=probe nftables_script | privileged nft --check -f /dev/stdin 2>/dev/null; then
     [ "$action" = probe ] || nftables_script | privileged nft -f /dev/stdin
     present=$(privileged nft list tables)
 elif program=iptables && script=$(iptables_script 2>/dev/null) &&

@@ -61,6 +61,23 @@ class LiveSettingsScriptTest {
         Files.setLastModifiedTime(Files.writeString(file, text, ISO_8859_1), MODIFIED);
     }
 
+    @Test
+    void marksTheDataAgainstOldReleases() throws Exception {
+        Path term = Files.createDirectories(home.resolve("data/naming")).resolve("meta.properties");
+        Files.writeString(term, "term=7");
+
+        assertThat(run("beside-server block_old_releases")).isEqualTo("RELOADED");
+        assertThat(run("beside-server block_old_releases")).isEqualTo("RELOADED");
+
+        assertThat(term.resolve("README")).content().contains("An old Nacos");
+        assertThat(term.resolveSibling("meta.properties.before-upgrade")).hasContent("term=7");
+        // the running release would fail on that rule too, unless it reads its rules elsewhere
+        assertThat(home.resolve("data/tps")).doesNotExist();
+        Files.createDirectory(home.resolve("data/upgraded-rules"));
+        run("beside-server block_old_releases");
+        assertThat(home.resolve("data/tps/CONFIG_PUSH_COUNT")).isNotEmptyFile();
+    }
+
     private String run(String action) throws Exception {
         String script =
                 "PATH=${BASH%/*}:$PATH TMPDIR=$PWD user=$(id -un) home=$PWD dir=$PWD/d"

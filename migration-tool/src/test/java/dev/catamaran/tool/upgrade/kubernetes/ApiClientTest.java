@@ -68,7 +68,8 @@ class ApiClientTest {
                                 "",
                                 Map.of(),
                                 Map.of(),
-                                TargetPlugins.NONE),
+                                TargetPlugins.NONE,
+                                false),
                         Duration.ofMinutes(1));
     }
 

@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade.kubernetes;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.type;
 
@@ -20,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import javax.net.ssl.SSLContext;
 import tools.jackson.databind.JsonNode;
@@ -53,6 +55,9 @@ final class FakeKubernetes extends ApiClient {
 
     boolean allowsEphemeralContainers = true;
 
+    /** What {@code filter.sh} prints for these actions in place of its program. */
+    Set<String> filterAnswersNone = Set.of();
+
     /** The CPU that the node has left for a pod that is placed by its name. */
     double freeCpu = Double.MAX_VALUE;
 
@@ -63,7 +68,9 @@ final class FakeKubernetes extends ApiClient {
     private final FakeImages images;
     private final List<String> addresses;
     private final Map<String, FakeVolume> claims = new HashMap<>();
+    private final Map<String, JsonNode> revisions = new HashMap<>();
     private int created;
+    private boolean keptImages;
 
     FakeKubernetes(UpgradeFile file, ObjectNode workload, FakeImages images) throws Exception {
         super(
@@ -83,16 +90,18 @@ final class FakeKubernetes extends ApiClient {
     }
 
     /** Does what the controllers of the workload and of the companion do. */
-    private void reconcile() {
+    void reconcile() {
         JsonNode template = workload.at("/spec/template");
         String strategy = Json.text(new Workload(workload, "server").strategy(), "/type");
         String revision = "r" + Json.canonical(template).hashCode();
-        workload.withObject("/status")
-                .put("currentRevision", revision)
-                .put("updateRevision", revision);
+        revisions.put(revision, template.deepCopy());
+        ObjectNode status = workload.withObject("/status").put("updateRevision", revision);
+        int partition = workload.at("/spec/updateStrategy/rollingUpdate/partition").asInt(0);
+        boolean isHeld = workload.at("/spec/paused").asBoolean(false) || partition > 0;
         for (String address : addresses) {
             String name = Kubernetes.pod(address);
             if (pods.containsKey(name)
+                    && !isHeld
                     && !strategy.equals("OnDelete")
                     && !Json.text(pods.get(name).json, REVISION).equals(revision)) {
                 assertThat(strategy)
@@ -101,11 +110,24 @@ final class FakeKubernetes extends ApiClient {
                 removePod(name);
             }
             if (!pods.containsKey(name)) {
+                String of = isHeld ? Json.text(status, "/currentRevision") : revision;
                 ObjectNode pod =
-                        start(name, isDeployment ? "nacos-hash-" + created : name, template);
+                        start(
+                                name,
+                                isDeployment ? "nacos-hash-" + created : name,
+                                revisions.get(of));
                 pod.withArray("/metadata/ownerReferences").addObject().put("name", "nacos-hash");
-                pod.withObject("/metadata/labels").put("controller-revision-hash", revision);
+                pod.withObject("/metadata/labels").put("controller-revision-hash", of);
             }
+        }
+        long updated =
+                addresses.stream()
+                        .map(address -> pods.get(Kubernetes.pod(address)).json)
+                        .filter(pod -> Json.text(pod, REVISION).equals(revision))
+                        .count();
+        status.put("updatedReplicas", updated);
+        if (updated == addresses.size() && !strategy.equals("OnDelete")) {
+            status.put("currentRevision", revision);
         }
         JsonNode companion = objects.get("statefulsets/nacos-companion");
         if (companion == null) {
@@ -345,6 +367,7 @@ final class FakeKubernetes extends ApiClient {
             }
         } else if (applies && key.startsWith("pods/")) {
             start(Json.name(object), Json.name(object), object);
+            keptImages |= key.endsWith("-probe-0");
         } else if (applies) {
             objects.put(key, object);
         } else if (!key.startsWith("pods/")) {
@@ -355,6 +378,11 @@ final class FakeKubernetes extends ApiClient {
                     .as("servers that still answer when their pause has ended")
                     .isEmpty();
             requireNoForwardWouldHang(podKey(Json.name(object)));
+            if (objects.containsKey("poddisruptionbudgets/nacos-upgrade")
+                    && !PodTemplates.isHelper(object)
+                    && !keptImages) {
+                throw new AssertionError("no pod has kept the images on the node");
+            }
             removePod(podKey(Json.name(object)));
         }
         reconcile();
@@ -386,7 +414,7 @@ final class FakeKubernetes extends ApiClient {
     private static void patch(ObjectNode object, JsonNode operation) {
         String path = Json.text(operation, "/path");
         String parent = path.substring(0, path.lastIndexOf('/'));
-        String field = path.substring(parent.length() + 1);
+        String field = path.substring(parent.length() + 1).replace("~1", "/");
         if (field.equals("-")) {
             object.withArray(parent).add(operation.path("value"));
         } else if (Json.text(operation, "/op").equals("remove")) {
@@ -406,6 +434,11 @@ final class FakeKubernetes extends ApiClient {
             Duration limit)
             throws IOException, InterruptedException {
         String given = input.isPresent() ? Files.readString(input.get()) : "";
+        if (filterAnswersNone.stream()
+                .anyMatch(action -> given.contains("\naction='" + action + "'"))) {
+            out.write("none".getBytes(UTF_8));
+            return;
+        }
         out.write(
                 images.run()
                         .faults()

@@ -31,7 +31,8 @@ final class Fixtures {
                     "nacos:2.5.1",
                     Map.of(),
                     Map.of(),
-                    new TargetPlugins("nacos:2.5.1", List.of()));
+                    new TargetPlugins("nacos:2.5.1", List.of()),
+                    false);
 
     static final List<String> NODES =
             IntStream.range(0, 3).mapToObj(n -> "nacos-" + n + ".peers.prod.svc:8848").toList();

@@ -2,23 +2,34 @@ package dev.catamaran.tool.upgrade.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.catamaran.tool.upgrade.Handover;
 import dev.catamaran.tool.upgrade.Scenario;
 import dev.catamaran.tool.upgrade.Scenario.Direction;
 import dev.catamaran.tool.upgrade.ScenarioContract;
 import dev.catamaran.tool.upgrade.ScenarioRun;
 import dev.catamaran.tool.upgrade.Setup;
+import dev.catamaran.tool.upgrade.TrafficControl;
+import dev.catamaran.tool.upgrade.container.FakeContainer;
 import dev.catamaran.tool.upgrade.driver.Driver;
 import dev.catamaran.tool.upgrade.file.Way;
+import dev.catamaran.tool.upgrade.plan.Finding;
+import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 class KubernetesScenarioTest extends ScenarioContract {
 
-    private Consumer<FakeKubernetes> change = api -> {};
+    private static final Consumer<FakeKubernetes> UNCHANGED = api -> {};
+
+    private Consumer<FakeKubernetes> change = UNCHANGED;
+    private boolean handsOver;
+    private KubernetesSetup setup;
 
     @Override
     protected String name() {
@@ -27,7 +38,10 @@ class KubernetesScenarioTest extends ScenarioContract {
 
     @Override
     protected Setup create(ScenarioRun run) throws Exception {
-        return new KubernetesSetup(run, change);
+        setup = new KubernetesSetup(run, change);
+        // as in a file that init writes now; the tests of a changed cluster have an earlier one
+        setup.handsOver = change == UNCHANGED || handsOver;
+        return setup;
     }
 
     @Override
@@ -159,6 +173,186 @@ class KubernetesScenarioTest extends ScenarioContract {
                 },
                 Way.ROLLING,
                 Direction.FORWARD);
+    }
+
+    private ObjectNode workload() {
+        return setup.api.objects.getOrDefault(
+                "statefulsets/nacos", setup.api.objects.get("deployments/nacos"));
+    }
+
+    private Handover handover() throws Exception {
+        return setup.control.handover().orElseThrow();
+    }
+
+    private List<String> pods() {
+        return setup.api.pods.values().stream().map(pod -> new Pod(pod.json).uid()).toList();
+    }
+
+    /** Changes the template as the operator's tool does, which must replace no pod. */
+    private Handover.Result checkAfter(Consumer<ObjectNode> edit) throws Exception {
+        List<String> before = pods();
+        JsonNode template = workload().at("/spec/template").deepCopy();
+        edit.accept(Fixtures.server(workload()));
+        setup.api.reconcile();
+        Handover.Result result = handover().check(Set.of());
+        assertThat(handover().blocksRestart()).isTrue();
+        assertThat(pods()).isEqualTo(before);
+        workload().withObject("/spec").set("template", template);
+        setup.api.reconcile();
+        return result;
+    }
+
+    private List<String> findingsAfter(Consumer<ObjectNode> edit) throws Exception {
+        return checkAfter(edit).findings().stream().map(Finding::check).toList();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"ROLLING", "SINGLE"})
+    void theHandoverRefusesATemplateThatWouldNotWork(Way way) throws Exception {
+        handsOver = true;
+        passesWith(api -> {}, way, Direction.FORWARD);
+
+        assertThat(handover().check(Set.of()).findings())
+                .extracting(Finding::check)
+                .containsExactly("not-applied");
+        assertThat(findingsAfter(nacos -> nacos.put("image", "nacos:1.4.3")))
+                .containsExactly("definition-image");
+        assertThat(findingsAfter(nacos -> nacos.remove("volumeMounts")))
+                .containsExactly("definition-data");
+        assertThat(findingsAfter(nacos -> PodTemplates.setVariable(nacos, "MODE", "other")))
+                .containsExactly("definition-settings");
+        assertThat(
+                        findingsAfter(
+                                nacos ->
+                                        nacos.set(
+                                                "readinessProbe",
+                                                Fixtures.yaml(
+                                                        "httpGet: {path:"
+                                                            + " /nacos/v1/console/health/readiness,"
+                                                            + " port: http}"))))
+                .containsExactly("definition-probe");
+        assertThat(
+                        findingsAfter(
+                                nacos ->
+                                        nacos.set(
+                                                "startupProbe",
+                                                Fixtures.yaml("{periodSeconds: 5}"))))
+                .containsExactly("definition-probe");
+        Handover.Result harmless =
+                checkAfter(nacos -> PodTemplates.setVariable(nacos, "TEAM", "a"));
+        assertThat(harmless.findings()).isEmpty();
+        assertThat(harmless.needsRestart()).isTrue();
+    }
+
+    @Test
+    void anOpenHandoverKeepsTheOldReleaseFromAnEvictedPod() throws Exception {
+        passes(Way.STAGED, Direction.FORWARD, "1.4.3", "2.5.2");
+        Fixtures.server(workload()).put("image", "nacos:1.4.3");
+
+        setup.api.recreatePods();
+
+        assertThat(setup.api.pods.values())
+                .extracting(pod -> pod.server().orElseThrow().release())
+                .containsOnly("2.5.2");
+        assertThat(setup.control.summaryLines())
+                .anyMatch(line -> line.startsWith("Handover:  still open"));
+    }
+
+    @Test
+    void theHandoverRestoresTheStrategyAndGivesUpTheDriversFields() throws Exception {
+        passes(Way.ROLLING, Direction.FORWARD, "2.2.3", "2.5.2");
+        workload()
+                .withArray("/metadata/managedFields")
+                .add(Fixtures.yaml("manager: helm"))
+                .add(Fixtures.yaml("manager: catamaran"));
+
+        handover().complete();
+
+        assertThat(workload().at("/spec/updateStrategy"))
+                .isEqualTo(Fixtures.chart().at("/spec/updateStrategy"));
+        assertThat(workload().findValuesAsString("manager")).containsExactly("helm");
+        assertThat(handover().check(Set.of()))
+                .isEqualTo(new Handover.Result(List.of(), List.of(), false));
+        assertThat(setup.control.summaryLines())
+                .singleElement()
+                .asString()
+                .contains("helm rollback");
+    }
+
+    @Test
+    void anEarlierFileEndsWithTheOperatorsStrategy() throws Exception {
+        passesWith(api -> {}, Way.ROLLING, Direction.FORWARD);
+
+        assertThat(workload().at("/spec/updateStrategy"))
+                .isEqualTo(Fixtures.chart().at("/spec/updateStrategy"));
+        assertThat(workload().toString()).doesNotContain(RolloutHold.OPEN, "UPGRADE_NAMESPACE");
+    }
+
+    @Test
+    void theFilesForGitHaveNeitherTheHoldNorASecret() throws Exception {
+        change =
+                api -> {
+                    api.objects.put(
+                            "configmaps/db",
+                            Kind.CONFIG_MAP.named("db").set("data", Fixtures.yaml("host: mysql")));
+                    Fixtures.server(api.objects.get("statefulsets/nacos"))
+                            .withArrayProperty("envFrom")
+                            .add(Fixtures.yaml("configMapRef: {name: db}"));
+                    api.install();
+                };
+        handsOver = true;
+        passes(Way.ROLLING, Direction.FORWARD, "2.2.3", "2.5.2");
+
+        assertThat(setup.finalFiles.get("git/manifest.yaml"))
+                .contains(
+                        "host: mysql", "kind: Service", "type: RollingUpdate", RolloutHold.APPLIED)
+                .doesNotContain("partition", RolloutHold.OPEN);
+        assertThat(setup.finalFiles.get("git/from-2.2.3/kustomization.yaml"))
+                .contains("image: nacos:2.5.2", "envFrom", "client-grpc", RolloutHold.APPLIED);
+        assertThat(setup.finalFiles)
+                .allSatisfy(
+                        (name, text) ->
+                                assertThat(
+                                                name.startsWith("git/")
+                                                        && text.contains(FakeContainer.TOKEN))
+                                        .isFalse());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"count, has no nftables", "counted, the kubelet's probes"})
+    void goesOnWithoutAFilterThatDoesNotWork(String action, String reason) throws Exception {
+        passesWith(
+                api -> {
+                    api.filterAnswersNone = Set.of(action);
+                    Fixtures.server(api.objects.get("statefulsets/nacos"))
+                            .<ObjectNode>without("startupProbe")
+                            .withObject("/livenessProbe/tcpSocket")
+                            .put("port", "http");
+                },
+                Way.ROLLING,
+                Direction.FORWARD);
+
+        TrafficControl traffic = setup.control.traffic();
+        assertThat(traffic.describe())
+                .anyMatch(note -> note.contains(reason) && note.contains("can be lost"));
+        assertThat(traffic.canDelayWrites(setup.context.file().addresses().get(0))).isFalse();
+    }
+
+    @Test
+    void aSingleServerCanBeRestartedForAHandover() throws Exception {
+        change =
+                api -> {
+                    ObjectNode deployment = api.objects.get("deployments/nacos");
+                    api.objects.put("persistentvolumeclaims/own", Json.object());
+                    PodTemplates.mount(
+                            deployment.withObject("/spec/template"),
+                            Fixtures.server(deployment),
+                            Workload.DATA,
+                            "own",
+                            PodTemplates.claimVolume("own"));
+                    api.install();
+                };
+        passes(Way.SINGLE, Direction.RESTART, "2.5.2", "2.5.2");
     }
 
     @Test

@@ -16,12 +16,19 @@ import dev.catamaran.tool.upgrade.platform.CommandTranslator;
 import dev.catamaran.tool.upgrade.platform.PlatformContext;
 import dev.catamaran.tool.upgrade.platform.ServerControl;
 import dev.catamaran.tool.upgrade.process.ProgramRunner;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.net.InetAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -31,7 +38,13 @@ final class KubernetesSetup implements Setup {
     private final ScenarioRun run;
     private final FakeImages images;
     private final Consumer<FakeKubernetes> change;
-    private FakeKubernetes api;
+    FakeKubernetes api;
+    boolean handsOver;
+    PlatformContext context;
+    KubernetesPlatform control;
+
+    /** The text of each final file, as the last command has left it. */
+    final Map<String, String> finalFiles = new TreeMap<>();
 
     KubernetesSetup(ScenarioRun run, Consumer<FakeKubernetes> change) {
         this.change = change;
@@ -50,8 +63,8 @@ final class KubernetesSetup implements Setup {
         String text =
                 images.upgradeFile(
                         "kubernetes",
-                        "namespace: prod, %s: nacos, container: server, "
-                                .formatted(single ? "deployment" : "statefulset"),
+                        "namespace: prod, %s: nacos, container: server, handover: %s, "
+                                .formatted(single ? "deployment" : "statefulset", handsOver),
                         "nacos-#.peers:8848");
         api = new FakeKubernetes(UpgradeFileReader.parse("upgrade.yaml", text), workload, images);
         for (String name : List.of("peers", "clients")) {
@@ -75,12 +88,16 @@ final class KubernetesSetup implements Setup {
                 (command, input) ->
                         command.toString().contains("command -v nft")
                                 ? new byte[0]
-                                : images.schema(command).getBytes(UTF_8));
+                                : command.get(0).equals("curl")
+                                        ? (command.toString().contains("/v1/") ? "410" : "200")
+                                                .getBytes(UTF_8)
+                                        : images.schema(command).getBytes(UTF_8));
     }
 
     @Override
     public Platform open(PlatformContext context) {
-        ServerControl control = new KubernetesPlatform(context, new Workspace(run.folder()), api);
+        this.context = context;
+        control = new KubernetesPlatform(context, new Workspace(run.folder()), api);
         HostNames.askFirst(host -> Optional.of(InetAddress.getLoopbackAddress()));
         return new CommandTranslator(
                 context,
@@ -145,6 +162,14 @@ final class KubernetesSetup implements Setup {
 
     @Override
     public void assertHandedBack() {
+        Path folder = run.folder().resolve(Workspace.FINAL);
+        try (Stream<Path> files = Files.exists(folder) ? Files.walk(folder) : Stream.of()) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                finalFiles.put(folder.relativize(file).toString(), Files.readString(file));
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
         assertThat(api.objects.keySet())
                 .noneMatch(key -> key.matches(".*(companion|trial|probe|budgets).*"));
         assertThat(api.pods.values())

@@ -175,7 +175,7 @@ class PodTemplatesTest {
     void theDriverMayChangeOnlyObjectsThatItsRoleNames() {
         JsonNode role =
                 new DriverJob(templates(plain()))
-                        .rights(List.of("peers"), Optional.empty(), true)
+                        .rights(List.of("peers"), Optional.empty(), true, List.of())
                         .get(1);
 
         assertThat(role.path("rules"))

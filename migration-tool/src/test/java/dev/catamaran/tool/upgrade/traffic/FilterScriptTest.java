@@ -31,6 +31,7 @@ class FilterScriptTest {
     private final String callers = server + "-callers";
     private Process listener;
     private boolean onHost;
+    private Map<String, String> inPod = Map.of();
 
     /** Stands in for Nacos, until its input ends. */
     public static final class Listener {
@@ -122,6 +123,7 @@ class FilterScriptTest {
                         "" + seconds,
                         "pid",
                         onHost ? "" : "" + listener.pid()));
+        variables.putAll(inPod);
         return without.call("filter.sh", variables);
     }
 
@@ -142,6 +144,47 @@ class FilterScriptTest {
                                 """
                                         .formatted(number, name)));
         return shellIn(callers).run(script.toString()).lines().toList();
+    }
+
+    @Test
+    void itCountsOnlyTheProbesThatWouldPass() throws Exception {
+        inPod = Map.of("kubelet", "10.43.0.9", "probe_ports", "8848");
+        filter("none", "count", 60);
+        assertThat(refused()).isEmpty();
+        assertThat(filter("none", "counted", 60)).isEqualTo("none");
+
+        inPod = Map.of("kubelet", "10.43.0.4", "probe_ports", "8848");
+        filter("none", "count", 60);
+        assertThat(refused()).isEmpty();
+        assertThat(filter("none", "counted", 60)).isEqualTo("nftables");
+    }
+
+    /** A call through a NodePort has the kubelet's address. */
+    @Test
+    void aSingleServerAdmitsOnlyProbesFromItsNode() throws Exception {
+        inPod =
+                Map.of(
+                        "kubelet",
+                        "10.43.0.4",
+                        "probe_ports",
+                        "8848",
+                        "probe_paths",
+                        "/nacos/v1/console/health/liveness",
+                        "address",
+                        "");
+        filter("none", "peers", 60);
+
+        assertThat(refused()).contains("client:9848").doesNotContain("client:8848");
+        String script =
+                """
+                ip route replace 10.43.0.1 dev eth0 src 10.43.0.4
+                for path in console/health/liveness ns/instance/list; do
+                    exec 3<>/dev/tcp/10.43.0.1/8848
+                    echo "GET /nacos/v1/$path HTTP/1.1" >&3
+                    read -rt 1 <&3; (($? > 128)) && echo open || echo reset
+                done 2>/dev/null
+                """;
+        assertThat(shellIn(callers).run(script).lines()).containsExactly("open", "reset");
     }
 
     @ParameterizedTest

@@ -1,0 +1,109 @@
+package dev.catamaran.tool.upgrade.kubernetes;
+
+import static dev.catamaran.tool.upgrade.kubernetes.Workload.add;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Keeps a new template from replacing any pod until the handover has checked it. A StatefulSet gets
+ * a partition above its last pod, and a Deployment is paused. Unlike OnDelete, that survives a
+ * chart which declares RollingUpdate, and an evicted pod returns with the template that works.
+ */
+record RolloutHold(ApiClient api, Waiter waiter, Workload workload) {
+
+    /** The workload's annotation with the operator's strategy, while the handover is open. */
+    static final String OPEN = "catamaran/handover";
+
+    /** The annotation by which the final files show that they have been applied. */
+    static final String APPLIED = "catamaran/applied";
+
+    private static final String PATH = "/metadata/annotations/" + OPEN.replace("/", "~1");
+
+    static boolean isOpen(Workload workload) {
+        return !workload.json().at(PATH).isMissingNode();
+    }
+
+    static boolean isApplied(Workload workload) {
+        JsonNode applied = workload.json().at("/metadata/annotations").path(APPLIED);
+        return applied.asString("none").equals(PodTemplates.digest(workload.template()));
+    }
+
+    /** The workload as it would be without the hold. */
+    static ObjectNode without(Workload held) throws IOException {
+        ObjectNode json = (ObjectNode) held.json().deepCopy();
+        if (isOpen(held)) {
+            ObjectNode spec = json.withObject("/spec").without("paused");
+            spec.set(held.strategyKey(), Json.parse(Json.text(json, PATH)));
+            json.withObject("/metadata/annotations").remove(OPEN);
+        }
+        return json;
+    }
+
+    private boolean isDeployment() {
+        return workload.kind() == Kind.DEPLOYMENT;
+    }
+
+    /** The strategy is the operator's, which {@link #release} restores. */
+    void take(JsonNode strategy) throws IOException, InterruptedException {
+        List<JsonNode> changes = new ArrayList<>();
+        if (!workload.json().path("metadata").has("annotations")) {
+            changes.add(add("/metadata/annotations", Map.of()));
+        }
+        changes.add(add(PATH, strategy.toString()));
+        if (isDeployment()) {
+            changes.add(add("/spec/paused", true));
+        } else if (Json.text(workload.strategy(), "/type").equals("RollingUpdate")) {
+            // a pod below the partition returns with the current revision, which was the old
+            // release's
+            waiter.until(
+                    "the StatefulSet to count its pods as updated",
+                    () -> {
+                        JsonNode status = api.get(workload.kind(), workload.name()).path("status");
+                        return status.path("currentRevision").equals(status.path("updateRevision"))
+                                ? ""
+                                : "some pod is not Ready";
+                    });
+            ObjectNode held = (ObjectNode) workload.strategy().deepCopy();
+            held.withObject("/rollingUpdate").put("partition", workload.replicas());
+            changes.add(add("/spec/updateStrategy", held));
+        }
+        patch(changes);
+    }
+
+    /**
+     * Has the next pod come from the new template. A Deployment then replaces its pod by itself.
+     */
+    void allowNewPods() throws IOException, InterruptedException {
+        patch(setStrategy(Json.of(Map.of("type", isDeployment() ? "Recreate" : "OnDelete"))));
+    }
+
+    void release() throws IOException, InterruptedException {
+        if (isOpen(workload)) {
+            List<JsonNode> changes = setStrategy(Json.parse(Json.text(workload.json(), PATH)));
+            changes.add(Json.of(Map.of("op", "remove", "path", PATH)));
+            patch(changes);
+        }
+    }
+
+    private List<JsonNode> setStrategy(JsonNode strategy) {
+        List<JsonNode> changes =
+                new ArrayList<>(List.of(add("/spec/" + workload.strategyKey(), strategy)));
+        if (isDeployment()) {
+            changes.add(add("/spec/paused", false));
+        }
+        return changes;
+    }
+
+    private void patch(List<JsonNode> changes) throws IOException, InterruptedException {
+        long generation =
+                api.patch(workload.kind(), workload.name(), Json.of(changes), false)
+                        .at("/metadata/generation")
+                        .asLong();
+        waiter.untilObserved(workload, generation);
+    }
+}
