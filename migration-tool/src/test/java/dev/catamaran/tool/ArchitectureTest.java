@@ -58,7 +58,7 @@ class ArchitectureTest {
                                     "explain", "plan", "rebuild", "bridge", "migrate", "config",
                                     "inspect", "backup"))
                     .layer("database and settings")
-                    .definedBy(packages("schema", "derby", "companion"))
+                    .definedBy(packages("schema", "derby", "companion", "security"))
                     .layer("base")
                     .definedBy(
                             packages(

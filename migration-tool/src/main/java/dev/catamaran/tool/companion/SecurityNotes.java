@@ -4,9 +4,9 @@ import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.registry.settings.DerivedIdentity;
 import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.schema.DatabaseSettings;
+import dev.catamaran.tool.security.SecurityProbe;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 
 /**
  * What a vulnerability scan would still find after the upgrade, since it keeps the settings. Pure.
@@ -20,12 +20,9 @@ public final class SecurityNotes {
 
     /** Nacos knows one secret at a time, and Java clients before 2.5.1 keep a refused token. */
     public static final String ROTATION =
-            "A new token secret or server identity applies as soon as a server reads it, which on"
-                + " hosts is when application.properties is saved. With authentication enabled, a"
-                + " new secret makes Nacos refuse applications with 403 for up to 4.5 hours, and"
-                + " the instances of HTTP clients expire. So disable authentication, change both on"
-                + " all servers at once, wait one token lifetime, and enable authentication again:"
-                + " see docs/runbooks/change-secrets.md.";
+            "do not change the token secret by a restart. Nacos would refuse applications with 403"
+                    + " for up to 4.5 hours. Use catamaran upgrade secure, or"
+                    + " docs/runbooks/change-secrets.md.";
 
     /**
      * The secrets in Nacos's archives, images and manual, as they are written and Base64-encoded.
@@ -36,12 +33,9 @@ public final class SecurityNotes {
                     "U2VjcmV0S2V5MDEyMzQ1Njc4",
                     "VGhpc0lzTXlDdXN0b21TZWNyZXRLZXkwMTIzNDU2Nzg");
 
-    private static final Set<String> PUBLISHED_IDENTITIES =
-            Set.of("serverIdentity=security", "example=example", "nacos=nacos", "2222=2xxx");
-
     private static final String ACTUATOR = "management.endpoints.web.exposure.include";
-    private static final Set<String> MONITORING_ROUTES =
-            Set.of("", "health", "info", "prometheus", "metrics");
+
+    private static final String SECURE = "After the upgrade, run catamaran upgrade secure.";
 
     private SecurityNotes() {}
 
@@ -65,32 +59,34 @@ public final class SecurityNotes {
         }
         if (PUBLISHED_SECRETS.stream().anyMatch(next.value(CompanionSettings.SECRET)::startsWith)) {
             open.add(
-                    "the token secret is a published one, with which anyone can sign an admin's token. After the upgrade, set %s on all servers to one output of 'openssl rand -base64 48'. %s"
-                            .formatted(CompanionSettings.SECRET, ROTATION));
+                    "the token secret is a published one, with which anyone can sign an admin's"
+                            + " token. "
+                            + SECURE);
             if (next.value(CompanionSettings.IDENTITY_KEY).equals(DerivedIdentity.KEY)) {
                 open.add(
-                        "the server identity is derived from the published token secret. Set %s to a random text too."
-                                .formatted(CompanionSettings.IDENTITY_VALUE));
+                        "the server identity is derived from the published token secret. "
+                                + SECURE);
             }
         }
-        if (PUBLISHED_IDENTITIES.contains(
+        if (SecurityProbe.PUBLISHED_IDENTITIES.contains(
                 next.value(CompanionSettings.IDENTITY_KEY)
                         + "="
                         + next.value(CompanionSettings.IDENTITY_VALUE))) {
             open.add(
-                    "the server identity is a published one, and a call with that header needs no credentials. After the upgrade, set %s on all servers to one random text, at the same moment: see docs/runbooks/change-secrets.md."
-                            .formatted(CompanionSettings.IDENTITY_VALUE));
+                    "the server identity is a published one, and a call with that header needs no"
+                            + " credentials. "
+                            + SECURE);
         }
         if (Boolean.parseBoolean(next.value(CompanionSettings.TRUST_AGENT))) {
-            open.add(
-                    "a call with the user agent Nacos-Server needs no credentials. After the upgrade, set %s=false on all servers."
-                            .formatted(CompanionSettings.TRUST_AGENT));
+            open.add("a call with the user agent Nacos-Server needs no credentials. " + SECURE);
         }
         String routes = next.carried().properties().getOrDefault(ACTUATOR, "");
-        if (!MONITORING_ROUTES.containsAll(List.of(routes.split("\\s*,\\s*", -1)))) {
+        if (!routes.isEmpty()
+                && !SecurityProbe.MONITORING_ROUTES.containsAll(
+                        List.of(routes.split("\\s*,\\s*", -1)))) {
             open.add(
-                    "the actuator routes (%s) need no credentials, and some show settings or the heap. Set %s=prometheus,health."
-                            .formatted(routes, ACTUATOR));
+                    "the actuator routes (%s) need no credentials, and some show settings or the heap. %s"
+                            .formatted(routes, SECURE));
         }
         return open.stream().map(PREFIX::concat).toList();
     }

@@ -175,6 +175,7 @@ public final class Explain {
                 found ->
                         found.id().equals(VitalRules.BEHIND_A_LOGIN)
                                 && admitting.contains(found.node()));
+        more.addAll(SecurityRules.findings(live, scheme, access));
         StalePeers.finding(live, vitals).ifPresent(more::add);
         to.ifPresent(version -> more.addAll(HopRules.findings(live, version)));
         return answer(Explained.ofLive(live).with(more).in(access));

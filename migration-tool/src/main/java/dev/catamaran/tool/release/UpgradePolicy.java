@@ -23,7 +23,10 @@ public final class UpgradePolicy {
     public static final MemberVersion PREFERRED_2X = version("2.5.2");
 
     /** The first release of 3.x that the driver has run to; see docs/compatibility.md. */
-    public static final MemberVersion TESTED_3X = version("3.0.3");
+    private static final MemberVersion TESTED_3X = version("3.0.3");
+
+    /** The release of 3.x that advice names, because earlier ones have a critical vulnerability. */
+    private static final MemberVersion PREFERRED_3X = version("3.2.4");
 
     /** For each maintained minor release, the patch that has run. */
     private static final List<MemberVersion> TESTED_PATCHES =
@@ -31,7 +34,7 @@ public final class UpgradePolicy {
 
     /** The newest known patches, which have security fixes. */
     private static final List<MemberVersion> NEWEST_PATCHES =
-            List.of(version("2.5.5"), version("3.2.4"));
+            List.of(version("2.5.5"), PREFERRED_3X);
 
     /** Refuses every cluster on Derby. */
     public static final Obstacle EMBEDDED_STORAGE =
@@ -100,7 +103,9 @@ public final class UpgradePolicy {
 
     /** The targets after this one that the driver may suggest in its place, the earliest first. */
     public static List<MemberVersion> alternativesTo(MemberVersion target) {
-        return Stream.of(PREFERRED_2X, TESTED_3X).filter(one -> one.compareTo(target) > 0).toList();
+        return Stream.of(PREFERRED_2X, PREFERRED_3X)
+                .filter(one -> one.compareTo(target) > 0)
+                .toList();
     }
 
     /** Why one run cannot go between its releases; empty if it can. */
@@ -125,7 +130,7 @@ public final class UpgradePolicy {
                         "Catamaran does not know Nacos %s; it knows %s"
                                 .formatted(release, NacosReleases.LISTED),
                         "check the number, or use a later Catamaran. The tested targets are %s and %s"
-                                .formatted(PREFERRED_2X, TESTED_3X));
+                                .formatted(TESTED_PATCHES.toArray()));
     }
 
     /** Why servers of this release cannot be replaced, whatever the target. */
@@ -170,7 +175,7 @@ public final class UpgradePolicy {
                         "Nacos %s does not migrate the configs of the default namespace, which would vanish"
                                 .formatted(to),
                         "go to %s first; a second upgrade can go on from there"
-                                .formatted(TESTED_3X))
+                                .formatted(PREFERRED_3X))
                 : Optional.empty();
     }
 
@@ -237,16 +242,16 @@ public final class UpgradePolicy {
                         UNTESTED_TARGET,
                         "of Nacos 3.x, the driver has only run to %s, 3.1 and 3.2.2, and the target is %s"
                                 .formatted(TESTED_3X, target),
-                        "take one of those. Or read the target's upgrade notes, and give --accept "
+                        "take 3.2.2 or a later patch of it. Or read the target's upgrade notes, and"
+                                + " give --accept "
                                 + UNTESTED_TARGET);
     }
 
-    /** Advises a later patch of the target's minor release, if one is known. */
+    /** Advises the newest known patch of the maintained release in the target's major version. */
     public static Optional<String> patchAdvice(MemberVersion target) {
-        Predicate<MemberVersion> sameMinor =
-                one -> one.major() == target.major() && one.minor() == target.minor();
+        Predicate<MemberVersion> sameMajor = one -> one.major() == target.major();
         return NEWEST_PATCHES.stream()
-                .filter(sameMinor)
+                .filter(sameMajor)
                 .filter(newest -> newest.compareTo(target) > 0)
                 .findFirst()
                 .map(
@@ -256,7 +261,7 @@ public final class UpgradePolicy {
                                                 newest,
                                                 target,
                                                 TESTED_PATCHES.stream()
-                                                        .filter(sameMinor)
+                                                        .filter(sameMajor)
                                                         .findFirst()
                                                         .orElseThrow()));
     }

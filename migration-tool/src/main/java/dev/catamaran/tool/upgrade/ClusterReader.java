@@ -2,6 +2,7 @@ package dev.catamaran.tool.upgrade;
 
 import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.registry.records.ServiceKey;
+import dev.catamaran.tool.security.SecurityState;
 import dev.catamaran.tool.upgrade.impact.UsageClient;
 import dev.catamaran.tool.upgrade.plan.Client;
 import dev.catamaran.tool.upgrade.plan.Inventory;
@@ -9,6 +10,7 @@ import dev.catamaran.tool.upgrade.plan.NodeState;
 import dev.catamaran.tool.upgrade.plan.Stores;
 import dev.catamaran.tool.upgrade.watch.Liveness;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,6 +53,12 @@ public interface ClusterReader {
 
     /** The applications that these nodes know of, from a sample of services and configs. */
     List<Client> clients(List<String> nodes) throws IOException;
+
+    /** The known holes that a Nacos server has open. */
+    SecurityState security(String address) throws IOException;
+
+    /** How long a token lasts that this server issues now. */
+    Duration tokenLifetime(String address) throws IOException;
 
     RestartReader restarts();
 

@@ -25,9 +25,6 @@ public interface ContentClient {
     /** The newest entries of a config's history. */
     List<ConfigClient.HistoryEntry> history(String address, ConfigKey config) throws IOException;
 
-    /** Whether the user nacos can log in with the password nacos. */
-    boolean takesDefaultPassword(String address) throws IOException;
-
     /**
      * Whether a server of 3.x holds a config of its default namespace otherwise than in the row
      * that earlier releases use.

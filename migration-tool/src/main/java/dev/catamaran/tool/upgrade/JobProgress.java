@@ -76,9 +76,19 @@ public record JobProgress(
         return steps.isEmpty() ? "" : steps.get(0).to();
     }
 
-    /** Whether it is a job of {@code upgrade restart}. */
+    /** Whether the job keeps the release, as those of restart, handover and secure do. */
     public boolean restarts() {
-        return steps.stream().anyMatch(step -> step.kind() == Step.Kind.RESTART);
+        return secures() || step(Step.Kind.RESTART).isPresent();
+    }
+
+    /** Whether it is a job of {@code upgrade secure}. */
+    public boolean secures() {
+        return step(Step.Kind.SECURE_SETTINGS).isPresent();
+    }
+
+    /** The first step of a kind. */
+    public Optional<Step> step(Step.Kind kind) {
+        return steps.stream().filter(step -> step.kind() == kind).findFirst();
     }
 
     /** The content that a rollback or undo has not kept, or could not compare. */

@@ -16,6 +16,10 @@ public enum Mark {
     /** The step may have ordered its phase, or closed the double write. */
     ORDERED("ordered", Scope.STEP),
     SOAKING_SINCE("soaking since", Scope.STEP),
+    /** When the last server took the new secrets. */
+    SECRETS_CHANGED_AT("secrets changed at", Scope.STEP),
+    /** When authentication was disabled for the change of the token secret. */
+    OPENED_AT("opened at", Scope.STEP),
     /** The cause of an undo, until that undo has ended. */
     UNDOING("undoing", Scope.STEP),
     /** The address of the server that the step restarts. */

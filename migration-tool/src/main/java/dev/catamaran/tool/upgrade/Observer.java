@@ -1,6 +1,8 @@
 package dev.catamaran.tool.upgrade;
 
+import dev.catamaran.tool.live.Parallel;
 import dev.catamaran.tool.model.UpgradeLock;
+import dev.catamaran.tool.security.SecurityState;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
 import dev.catamaran.tool.upgrade.plan.Baseline;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
@@ -172,6 +174,12 @@ public record Observer(
     public Inventory inventory(String address, Duration limit)
             throws StepFailedException, InterruptedException {
         return retry("the records of " + address, limit, () -> cluster.inventory(address));
+    }
+
+    /** The holes that any server has open. */
+    public SecurityState security() throws IOException {
+        return SecurityState.ofAny(
+                Parallel.map(addresses(), addresses().size(), cluster::security));
     }
 
     /** What every node shows. */

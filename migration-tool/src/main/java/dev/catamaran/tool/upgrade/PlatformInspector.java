@@ -3,6 +3,7 @@ package dev.catamaran.tool.upgrade;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
 import dev.catamaran.tool.upgrade.settings.SettingsControl;
+import dev.catamaran.tool.upgrade.settings.StoredVariables;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -95,6 +96,11 @@ public interface PlatformInspector {
     /** The platform's lines in the summary of an upgrade, each with its label. */
     default List<String> summaryLines() throws IOException, InterruptedException {
         return List.of();
+    }
+
+    /** Empty where the servers take their settings from files. */
+    default Optional<StoredVariables> storedVariables() throws IOException {
+        return Optional.empty();
     }
 
     /** Empty where the operator has no definition of the servers to return to. */

@@ -2,6 +2,7 @@ package dev.catamaran.tool.upgrade;
 
 import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.tool.model.config.ConfigKey;
+import dev.catamaran.tool.security.SecurityState;
 import dev.catamaran.tool.upgrade.plan.Baseline;
 import dev.catamaran.tool.upgrade.plan.Content;
 import dev.catamaran.tool.upgrade.plan.Fingerprint;
@@ -22,6 +23,10 @@ public record Saved<T>(String file, Class<T> type) {
 
     /** The last reading of configs, users and permissions that passed a gate. */
     public static final Saved<Content> CONTENT = new Saved<>("content.json", Content.class);
+
+    /** The security holes that were open before the first step. */
+    public static final Saved<SecurityState> SECURITY =
+            new Saved<>("security.json", SecurityState.class);
 
     /** The configs that existed before the last stop. */
     public static final Saved<ConfigKey[]> CONFIGS = new Saved<>("configs.json", ConfigKey[].class);

@@ -8,6 +8,7 @@ import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.tool.live.admin.Order;
 import dev.catamaran.tool.live.admin.OrderResult;
 import dev.catamaran.tool.live.admin.Reason;
+import dev.catamaran.tool.security.SecurityState;
 import dev.catamaran.tool.upgrade.callers.LoggedCall;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.impact.Usage;
@@ -23,7 +24,9 @@ import dev.catamaran.tool.upgrade.plan.Inventory;
 import dev.catamaran.tool.upgrade.plan.NodeState;
 import dev.catamaran.tool.upgrade.plan.Software;
 import dev.catamaran.tool.upgrade.plan.Step;
+import dev.catamaran.tool.upgrade.settings.SecuritySettings;
 import dev.catamaran.tool.upgrade.settings.SettingsControl;
+import dev.catamaran.tool.upgrade.settings.StoredVariables;
 import dev.catamaran.tool.upgrade.watch.Liveness;
 import dev.catamaran.tool.upgrade.watch.Reading;
 import dev.catamaran.tool.upgrade.watch.Reading.Answer;
@@ -161,6 +164,7 @@ final class SimulatedCluster implements ClusterClient, Platform, PlatformInspect
 
     final SimulatedContent content = new SimulatedContent(this);
     final SimulatedSettings settings = new SimulatedSettings(this);
+    final SimulatedSecurity security = new SimulatedSecurity(this);
     final SimulatedRestarts restarts = new SimulatedRestarts(this);
 
     /** What owners say of instances that only some nodes list. */
@@ -254,6 +258,7 @@ final class SimulatedCluster implements ClusterClient, Platform, PlatformInspect
 
     private void pass(long ms) {
         nowMs += ms;
+        security.run();
         restarts.timePasses();
         if (phase == Phase.FENCED && nowMs >= fenceEndsMs) {
             phase = afterFence;
@@ -626,6 +631,22 @@ final class SimulatedCluster implements ClusterClient, Platform, PlatformInspect
     @Override
     public RestartClient restarts() {
         return restarts;
+    }
+
+    @Override
+    public SecurityState security(String address) {
+        return security.state(address, machine(address).version);
+    }
+
+    @Override
+    public Duration tokenLifetime(String address) {
+        return Duration.ofSeconds(
+                Long.parseLong(security.value(address, SecuritySettings.TOKEN_LIFETIME)));
+    }
+
+    @Override
+    public Optional<StoredVariables> storedVariables() {
+        return Optional.<StoredVariables>of(security).filter(any -> security.inContainers);
     }
 
     @Override

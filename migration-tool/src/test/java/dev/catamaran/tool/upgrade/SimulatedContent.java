@@ -88,11 +88,6 @@ final class SimulatedContent implements ContentClient {
     }
 
     @Override
-    public boolean takesDefaultPassword(String address) {
-        return items.containsKey(new ContentKey(ContentKey.Type.USER, "nacos"));
-    }
-
-    @Override
     public Optional<String> md5(String address, ConfigKey config) throws IOException {
         if (imported.containsKey(config) && cluster.reach(address).version.startsWith("3.")) {
             return Optional.of(imported.get(config));

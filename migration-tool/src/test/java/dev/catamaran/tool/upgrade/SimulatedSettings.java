@@ -3,7 +3,9 @@ package dev.catamaran.tool.upgrade;
 import dev.catamaran.tool.upgrade.settings.SettingsControl;
 import dev.catamaran.tool.upgrade.settings.SettingsControl.Result;
 import dev.catamaran.tool.upgrade.settings.TemporarySetting;
+import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -27,6 +29,29 @@ final class SimulatedSettings implements SettingsControl {
     void stops(String address) {
         inForce.removeIf(entry -> entry.getKey().equals(address));
         reloaders.remove(address);
+        cluster.security.restart(address);
+    }
+
+    @Override
+    public Result edit(String address, Map<String, String> entries) {
+        cluster.security.edit(address, entries);
+        return Result.RELOADED;
+    }
+
+    @Override
+    public Result probeEdit(String address, List<String> keys) {
+        return result == Result.RELOADED ? Result.POSSIBLE : result;
+    }
+
+    @Override
+    public Result pauseAuthentication(String address, Duration lease) {
+        cluster.security.pause(address, lease);
+        return Result.RELOADED;
+    }
+
+    @Override
+    public boolean isAuthenticationPaused(String address) {
+        return cluster.security.isPaused(address);
     }
 
     @Override

@@ -110,6 +110,19 @@ public final class Simulation implements JobStore {
         return run(admission -> admission.restartAny(platform));
     }
 
+    Result secure() {
+        return run(
+                admission -> {
+                    try {
+                        return admission
+                                .secure(platform, accepted)
+                                .orElseThrow(() -> new StepFailedException("nothing to secure"));
+                    } catch (IOException e) {
+                        throw new AssertionError(e);
+                    }
+                });
+    }
+
     Result restart() {
         return run(admission -> admission.restart(platform));
     }
@@ -224,7 +237,12 @@ public final class Simulation implements JobStore {
                         restoreEdits);
         Result result =
                 new Driver(observer, cluster, holds, platform, this, progress, options).run();
-        if (List.of(Outcome.UPGRADED, Outcome.ROLLED_BACK, Outcome.REFUSED, Outcome.RESTARTED)
+        if (List.of(
+                        Outcome.UPGRADED,
+                        Outcome.ROLLED_BACK,
+                        Outcome.REFUSED,
+                        Outcome.RESTARTED,
+                        Outcome.SECURED)
                 .contains(result.outcome())) {
             saved = null;
         }

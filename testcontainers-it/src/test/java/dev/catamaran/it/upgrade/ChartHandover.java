@@ -3,6 +3,7 @@ package dev.catamaran.it.upgrade;
 import static dev.catamaran.it.upgrade.DriverCli.FILE;
 
 import java.io.IOException;
+import java.util.Optional;
 
 /**
  * Follows "Hand over" of {@code docs/runbooks/kubernetes.md} with the chart. With the option {@code
@@ -57,8 +58,12 @@ record ChartHandover(KubernetesSetup run) {
         expectRefusal("not-applied");
         sync("", false);
         expectRefusal("definition-image");
-        if (run.row.last().startsWith("3.")) {
+        if (run.row.has("argo")) {
+            // the adapter serves the chart's own probes, but not this one, which is common on 2.x
             sync(values, false);
+            shell(
+                    "sed s,/v1/console/health/liveness,/v1/ns/operator/metrics, rendered.yaml | "
+                            + APPLY);
             expectRefusal("definition-probe");
         }
         sync(values, true);
@@ -80,9 +85,23 @@ record ChartHandover(KubernetesSetup run) {
                 .assertThat(pods() + generation())
                 .as("after two more syncs")
                 .isEqualTo(handedOver);
+        Optional<Securing> securing =
+                Optional.of(new Securing(run)).filter(any -> run.row.has(Securing.OPTION));
+        if (securing.isPresent()) {
+            // the test deletes the driver's claim, and has one spare volume
+            securing.get().play("every server has the new secrets");
+            sync(values, true);
+        }
         run.endWrites();
         run.audit();
         run.stopApplications();
+        if (securing.isPresent()) {
+            run.note("deleting every pod");
+            shell(
+                    "kubectl delete pod -l app.kubernetes.io/name=nacos --grace-period=3; sleep 10;"
+                            + " kubectl rollout status statefulset/nacos --timeout=6m");
+            securing.get().assertOldCredentialsAreRefused();
+        }
         if (run.row.from().startsWith("1.")) {
             startTheOldRelease();
         }
@@ -120,7 +139,7 @@ record ChartHandover(KubernetesSetup run) {
                 kubectl -n empty create service externalname mysql --external-name=mysql.default.svc.cluster.local
                 for n in 0 1 2; do
                     echo "{apiVersion: v1, kind: PersistentVolume, metadata: {name: empty-$n}, spec: {capacity: {storage: 5Gi},
-                        accessModes: [ReadWriteOnce], hostPath: {path: $PWD/volumes/empty-$n}}}" | kubectl apply -f -
+                        accessModes: [ReadWriteOnce], hostPath: {path: $PWD/volumes/empty-$n, type: DirectoryOrCreate}}}" | kubectl apply -f -
                 done
                 { cat $final/nacos2-secret.yaml; echo ---; cat $final/git/volumes.yaml; echo ---; %s; } |
                     sed 's/^  namespace: default/  namespace: empty/' | kubectl apply --server-side -f -

@@ -73,6 +73,7 @@ abstract class ClusterRun {
     private final List<String> notes = new ArrayList<>();
     private final List<Observation> observations = new ArrayList<>();
     private long bytesRead;
+    private int machines = 1;
     private Process applications;
     private ProcessArguments arguments;
     private boolean hasGrpc;
@@ -178,6 +179,9 @@ abstract class ClusterRun {
     void measure(Recorder.Call steps) throws IOException {
         NacosClient.fetch(Workload.CLIENT_1);
         NacosClient.fetch(Workload.CLIENT_2);
+        if (row.has(Securing.OPTION)) {
+            NacosClient.fetch(Workload.CLIENT_2_2);
+        }
         stop();
         Hosts.execute(new ProcessBuilder("rm", "-rf", "--one-file-system", folder.toString()));
         Files.createDirectories(driver.folder());
@@ -314,7 +318,7 @@ abstract class ClusterRun {
             killDriver();
         }
         if (row.has(LostJournal.OPTION)) {
-            loseJournal(command.toArray(String[]::new));
+            loseJournal(LostJournal.SECOND_STOP, command.toArray(String[]::new));
             command.add("--take-over");
         }
         AtomicLong preflightEnded = new AtomicLong(from);
@@ -411,10 +415,10 @@ abstract class ClusterRun {
         return row.isSingle() ? Judge.Period.SINGLE : Judge.Period.ROLL;
     }
 
-    /** Runs a command until its second server is stopped, and loses the driver with its journal. */
-    void loseJournal(String... command) throws IOException {
-        driver.killWhen(LostJournal.SECOND_STOP.asPredicate(), command);
-        driver.useJournalIn("second-machine");
+    /** Runs a command until its output matches, and loses the driver with its journal. */
+    void loseJournal(Pattern output, String... command) throws IOException {
+        driver.killWhen(output.asPredicate(), command);
+        driver.useJournalIn("machine-" + ++machines);
     }
 
     /** Kills the driver while a server is stopped, or in a roll while it holds pushes. */

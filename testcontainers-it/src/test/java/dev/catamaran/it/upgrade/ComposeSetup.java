@@ -65,6 +65,9 @@ final class ComposeSetup extends ContainerSetup {
         if (row.has("final-files")) {
             useTheFinalFile();
         }
+        if (row.has(Securing.OPTION)) {
+            new Securing(this).play();
+        }
         if (row.has("handover")) {
             returnToTheOwnFile();
         }

@@ -239,6 +239,21 @@ final class HostsSetup extends ClusterRun {
         if (row.has("restart")) {
             restart();
         }
+        if (row.has(Securing.OPTION)) {
+            Securing securing = new Securing(this);
+            securing.play(
+                    "] secure-settings:",
+                    "] await-tokens:",
+                    "authentication is disabled, and",
+                    "every server has the new secrets",
+                    "] verify-security:");
+            endWrites();
+            audit();
+            stopApplications();
+            note("rebooting");
+            hosts.reboot();
+            securing.assertOldCredentialsAreRefused();
+        }
         if (row.value("earlier").isPresent()) {
             driver.expect(
                     0,

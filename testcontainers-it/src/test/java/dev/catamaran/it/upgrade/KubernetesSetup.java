@@ -314,8 +314,8 @@ final class KubernetesSetup extends ContainerSetup {
     }
 
     @Override
-    void loseJournal(String... command) throws IOException {
-        driver.killWhen(LostJournal.SECOND_STOP.asPredicate(), command);
+    void loseJournal(Pattern output, String... command) throws IOException {
+        driver.killWhen(output.asPredicate(), command);
         node.shell(
                 """
                 kubectl delete job nacos-upgrade --cascade=orphan
@@ -325,9 +325,11 @@ final class KubernetesSetup extends ContainerSetup {
                 kubectl delete pod -l job-name=nacos-upgrade
                 kubectl delete pvc nacos-upgrade
                 """);
-        softly.assertThat(node.shell("kubectl get services -o wide"))
-                .as("the killed driver's selector")
-                .contains("catamaran-serving");
+        if (row.has(LostJournal.OPTION)) {
+            softly.assertThat(node.shell("kubectl get services -o wide"))
+                    .as("the killed driver's selector")
+                    .contains("catamaran-serving");
+        }
     }
 
     /** The quota has room for the server, the driver and its probe, but not for the trial. */

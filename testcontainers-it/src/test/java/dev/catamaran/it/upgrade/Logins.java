@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.catamaran.it.server.NacosApi;
 import dev.catamaran.it.server.SuppliedServer;
+import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -79,17 +80,21 @@ final class Logins {
 
     /** Logs in, as soon as the server knows the user. */
     static String awaitToken(NacosApi server, String user) {
+        return await(user + " to log in at " + server.address())
+                .atMost(LIMIT)
+                .pollInterval(Duration.ofMillis(500))
+                .ignoreExceptions()
+                .until(() -> token(server, user), token -> !token.isEmpty());
+    }
+
+    static String token(NacosApi server, String user) throws IOException {
         // Nacos answers a login that carries a token with that token
         try (NacosApi anonymous = new NacosApi(server.address())) {
-            Map<String, String> login = clientSettings(user);
             NacosApi.Reply reply =
-                    await(user + " to log in at " + server.address())
-                            .atMost(LIMIT)
-                            .pollInterval(Duration.ofMillis(500))
-                            .ignoreExceptions()
-                            .until(
-                                    () -> anonymous.send("POST", "/v1/auth/users/login", login),
-                                    NacosApi.Reply::isOk);
+                    anonymous.send("POST", "/v1/auth/users/login", clientSettings(user));
+            if (!reply.isOk()) {
+                throw new IOException(user + " cannot log in: " + reply.text());
+            }
             return JsonMapper.shared().readTree(reply.text()).path("accessToken").asString();
         }
     }

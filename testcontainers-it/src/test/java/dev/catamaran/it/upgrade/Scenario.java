@@ -29,7 +29,7 @@ public record Scenario(
     static final String SELECTION = "catamaran.it.scenarios";
 
     private static final String COMMON_OPTIONS =
-            "stock|heavy|http-only|no-miss|paused-job|paused-by-0.[34].0|killed-in-0.[45].0|lost-journal|small|no-filter|default-settle|check|hooks|kill|via=.+";
+            "stock|heavy|http-only|no-miss|paused-job|paused-by-0.[34].0|killed-in-0.[45].0|lost-journal|secure|small|no-filter|default-settle|check|hooks|kill|via=.+";
     private static final String HOST_OPTIONS =
             "aged|hardened|old-bash|old-file|faults|aftermath|same-database|new-secrets|interrupted|restart|(logins|start|storage|timezone|filter|earlier|nginx|access)=.+";
 
@@ -177,6 +177,9 @@ public record Scenario(
         List<String> settings = new ArrayList<>();
         if (has(SecretRotation.OPTION)) {
             settings.add(SecretRotation.SHORT_TOKENS);
+        }
+        if (has(Securing.OPTION)) {
+            settings.add(Securing.shortTokens(from));
         }
         if (!has("stock")) {
             settings.add(

@@ -49,6 +49,9 @@ final class Workload {
     static final String CLIENT_1 = "1.4.7";
     static final String CLIENT_2 = "2.5.2";
 
+    /** An SDK that speaks gRPC, and keeps a token that a server has refused. */
+    static final String CLIENT_2_2 = "2.2.3";
+
     static final List<String> SERVERS =
             List.of(System.getProperty("workload.servers", "").split(",", -1));
 
@@ -225,6 +228,10 @@ final class Workload {
             deploy(background, Observation.HTTP, List.of(provider));
         }
         background.repeat(CHANGE_PAUSE, this::publish);
+        if (row.has(Securing.OPTION)) {
+            // the test's own calls need a valid token too; a server that restarts gives none
+            background.repeat(Duration.ofSeconds(20), this::renewToken);
+        }
         background.repeat(writePause, this::writePersistent);
         List<NacosApi> read =
                 row.hasNginx()
@@ -334,7 +341,14 @@ final class Workload {
                         value -> heard(deliveredByGrpc, value),
                         (service, ip) -> registeredSteady(service, ip, Observation.GRPC),
                         (service, list) -> heard(Observation.GRPC, service, list));
-        List<NacosClient> clients = List.of(grpc.newClient(), grpc.newClient(), grpc.newClient());
+        List<NacosClient> clients =
+                List.of(
+                        grpc.newClient(),
+                        grpc.newClient(),
+                        row.has(Securing.OPTION)
+                                ? NacosClient.connect(
+                                        CLIENT_2_2, ENDPOINTS, folder.resolve("grpc-2.2"), login)
+                                : grpc.newClient());
         deploy(background, Observation.GRPC, clients);
         background.repeat(
                 small ? writePause : Duration.ofSeconds(2),
@@ -662,7 +676,18 @@ final class Workload {
     }
 
     private void logIn() {
-        String token = row.hasLogins() ? Logins.awaitToken(servers.get(0), Hosts.ADMIN) : "";
+        useToken(row.hasLogins() ? Logins.awaitToken(servers.get(0), Hosts.ADMIN) : "");
+    }
+
+    private void renewToken() {
+        for (NacosApi server : servers) {
+            if (attempt(() -> useToken(Logins.token(server, Hosts.ADMIN))).isEmpty()) {
+                return;
+            }
+        }
+    }
+
+    private void useToken(String token) {
         if (!token.isEmpty()) {
             Stream.concat(servers.stream(), endpoints.stream())
                     .forEach(server -> server.useToken(token));

@@ -15,6 +15,7 @@ import picocli.CommandLine.Spec;
             UpgradeCheckCommand.class,
             UpgradeRollbackCommand.class,
             UpgradeHandoverCommand.class,
+            UpgradeSecureCommand.class,
             UpgradeRestartCommand.class,
             UpgradeCleanupCommand.class,
             UpgradeSettingsCommand.class,

@@ -20,6 +20,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import tools.jackson.databind.json.JsonMapper;
@@ -73,7 +74,9 @@ record UpgradePrinter(CommandSpec verb, boolean json) {
     /** As progress, since standard output holds one answer. */
     void firstJobEnded(UpgradeJob.Ending ending) {
         progress("The first of two jobs has ended. " + UpgradeReport.headline(ending.result()));
-
+        ending.summary().stream()
+                .filter(line -> line.startsWith("Security:  closed"))
+                .forEach(this::progress);
         ending.report().ifPresent(page -> progress("Its report: " + page));
     }
 
@@ -97,6 +100,14 @@ record UpgradePrinter(CommandSpec verb, boolean json) {
         print(
                 Map.of("outcome", dryRun ? "PLANNED" : "HANDED_OVER", "message", text),
                 List.of(text));
+        return ExitCodes.DONE;
+    }
+
+    int nothingToSecure(List<String> security) {
+        String text = "Nothing to secure: no hole is open that this command closes.";
+        print(
+                Map.of("outcome", Outcome.SECURED, "message", text, "summary", security),
+                Stream.concat(Stream.of(text), security.stream()).toList());
         return ExitCodes.DONE;
     }
 
@@ -219,7 +230,7 @@ record UpgradePrinter(CommandSpec verb, boolean json) {
         return switch (outcome) {
             case ROLLED_BACK ->
                     progress.differences().isEmpty() ? ExitCodes.DONE : ExitCodes.FAILED;
-            case UPGRADED, RESTARTED, PAUSED -> ExitCodes.DONE;
+            case UPGRADED, RESTARTED, SECURED, PAUSED -> ExitCodes.DONE;
             case UNCONFIRMED -> UNCONFIRMED;
             case REFUSED -> ExitCodes.REFUSED;
             case FAILED, INTERRUPTED, UNDONE -> ExitCodes.FAILED;

@@ -48,13 +48,15 @@ final class UpgradeRun {
         UPGRADE,
         ROLLBACK,
         RESTART,
-        HANDOVER
+        HANDOVER,
+        SECURE
     }
 
     private static final String FINALIZE = "After FINALIZED there is no rollback.";
     private static final String THIS_STEP = "This step cannot be undone.";
     private static final String OUTAGE =
             "The server must restart, and is down for 20 s to a minute.";
+    private static final String SECURE = "The plan above changes the servers' security settings.";
     private static final String REMAINING_STEPS =
             "The next step cannot be undone. Your confirmation also covers all later steps.";
 
@@ -145,8 +147,8 @@ final class UpgradeRun {
     }
 
     private static String question(UpgradeFile file, Goal goal) {
-        if (goal == Goal.HANDOVER) {
-            return OUTAGE;
+        if (goal == Goal.HANDOVER || goal == Goal.SECURE) {
+            return goal == Goal.SECURE ? SECURE : OUTAGE;
         }
         return file.way() == Way.STAGED && file.then().isEmpty() ? FINALIZE : REMAINING_STEPS;
     }
@@ -196,30 +198,33 @@ final class UpgradeRun {
             }
             Admission admission = job.admission(unfinished, inherited);
             Optional<Handover> handover = platform.inspector().handover();
-            if (goal == Goal.HANDOVER) {
-                if (!admission.handoverNeedsRestart(handover, common.accepted())) {
-                    if (!dryRun && handover.isPresent()) {
-                        handover.get().complete();
-                    }
-                    return printer.handedOver(handover.isPresent(), dryRun);
-                }
-                if (session.file().way() == Way.SINGLE && !dryRun && !yes && !typesYes(OUTAGE)) {
-                    return printer.unconfirmed(OUTAGE);
-                }
-            } else if (goal == Goal.RESTART
+            if ((goal == Goal.RESTART || goal == Goal.SECURE)
                     && handover.isPresent()
                     && handover.get().blocksRestart()) {
                 throw new StepFailedException(
                         "the handover is open, and the template has not been checked. Run catamaran"
-                                + " upgrade handover, which also restarts the servers");
+                                + " upgrade handover first, which also restarts the servers");
             }
-            JobProgress progress =
+            Optional<JobProgress> planned =
                     switch (goal) {
-                        case UPGRADE -> admission.upgrade(platform, common.accepted());
-                        case ROLLBACK -> admission.rollback(platform.inspector()::targetRelease);
-                        case RESTART -> admission.restart(platform);
-                        case HANDOVER -> admission.restartAny(platform);
+                        case UPGRADE -> Optional.of(admission.upgrade(platform, common.accepted()));
+                        case ROLLBACK ->
+                                Optional.of(
+                                        admission.rollback(platform.inspector()::targetRelease));
+                        case RESTART -> Optional.of(admission.restart(platform));
+                        case HANDOVER -> admission.handover(platform, common.accepted());
+                        case SECURE -> admission.secure(platform, common.accepted());
                     };
+            if (planned.isEmpty() && goal == Goal.SECURE) {
+                return printer.nothingToSecure(job.securityLines(Optional.empty()));
+            }
+            if (planned.isEmpty()) {
+                if (!dryRun && handover.isPresent()) {
+                    handover.get().complete();
+                }
+                return printer.handedOver(handover.isPresent(), dryRun);
+            }
+            JobProgress progress = planned.get();
             if (goal == Goal.ROLLBACK
                     && unfinished.isEmpty()
                     && progress.steps().get(0).kind() == Step.Kind.RETURN
@@ -230,6 +235,15 @@ final class UpgradeRun {
             List<Step> steps = steps(progress, verb);
             if (dryRun) {
                 return printer.plan(session.file(), steps);
+            }
+            boolean needsConsent =
+                    goal == Goal.SECURE
+                            || (goal == Goal.HANDOVER && session.file().way() == Way.SINGLE);
+            if (needsConsent
+                    && progress.done().isEmpty()
+                    && !yes
+                    && !typesYes(question(session.file(), goal))) {
+                return printer.unconfirmed(question(session.file(), goal));
             }
             if (unfinished.isEmpty() || takeOver) {
                 requireWritable(folders);
@@ -262,7 +276,7 @@ final class UpgradeRun {
                     }
                     return printer.ending(
                             ending,
-                            goal == Goal.HANDOVER ? "handover " : "restart ",
+                            goal.name().toLowerCase(Locale.ROOT) + " ",
                             session.source()
                                     + journals.again()
                                     + common.accepted().stream()

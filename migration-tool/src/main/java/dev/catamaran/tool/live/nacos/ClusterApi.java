@@ -107,6 +107,11 @@ public record ClusterApi(Transport transport, ServerKind kind) {
                 .map(Node::of);
     }
 
+    /** A read that only an administrator of Nacos 3.x may make. */
+    public static ServerCall selfOn3x() {
+        return ServerCall.get(SELF_V3);
+    }
+
     /** The list of the naming module, the only one before 1.3: whether each address is alive. */
     public Map<String, Boolean> namingNodes() throws IOException {
         Map<String, Boolean> alive = new LinkedHashMap<>();

@@ -204,6 +204,12 @@ public final class LiveServer implements AutoCloseable {
         return login.token();
     }
 
+    /** How long a token lasts that the server issues now. */
+    public Duration tokenLifetime() throws IOException {
+        locate();
+        return Duration.ofSeconds(login.lifetimeSeconds());
+    }
+
     /** From now on, a call that would exceed this rate waits. Retries count too. */
     public void limitRate(int callsPerSecond) {
         rate = RateLimiter.smoothBuilder(callsPerSecond, Duration.ofSeconds(1)).build();

@@ -27,6 +27,7 @@ final class Login {
     private final Sender sender;
     private String token = "";
     private long renewAtNanos;
+    private long lifetimeSeconds;
 
     Login(Credentials credentials, Sender sender) {
         this.credentials = credentials;
@@ -42,6 +43,12 @@ final class Login {
             logIn();
         }
         return token;
+    }
+
+    /** Logs in anew, and returns how long that token lasts. */
+    synchronized long lifetimeSeconds() throws IOException {
+        logIn();
+        return lifetimeSeconds;
     }
 
     /** Another token, after this answer refused the last one. */
@@ -97,6 +104,7 @@ final class Login {
             if (reply.isOk() && !fresh.isEmpty()) {
                 token = fresh;
                 long ttl = json.path("tokenTtl").asLong(DEFAULT_TTL_SECONDS);
+                lifetimeSeconds = ttl;
                 renewAtNanos =
                         System.nanoTime() + (long) (TimeUnit.SECONDS.toNanos(ttl) * LIFE_USED);
                 return;

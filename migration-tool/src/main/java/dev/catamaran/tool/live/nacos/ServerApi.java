@@ -340,6 +340,14 @@ public record ServerApi(Transport transport, ServerKind kind) {
         return get("/actuator/prometheus");
     }
 
+    /** The names of the actuator routes that it exposes, such as {@code env}. */
+    public List<String> actuatorRoutes() throws IOException {
+        return get("/actuator").jsonIfOk().path("_links").propertyNames().stream()
+                .map(link -> link.replaceFirst("-.*", ""))
+                .filter(name -> !name.equals("self"))
+                .toList();
+    }
+
     private ServerReply get(String path) throws IOException {
         return transport.send(ServerCall.get(path));
     }

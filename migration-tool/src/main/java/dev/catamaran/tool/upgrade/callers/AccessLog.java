@@ -88,6 +88,21 @@ public record AccessLog(List<LoggedCall> calls, List<String> gaps) {
         return new AccessLog(calls, gap(end).stream().toList());
     }
 
+    /**
+     * The callers in the output of {@code access-log.sh} that were served without a visible token.
+     */
+    public static List<String> callersWithoutToken(String output) {
+        return output.lines()
+                .map(line -> line.split("\t", -1))
+                .filter(fields -> fields.length == 3 && fields[0].equals("tokenless"))
+                .map(
+                        fields ->
+                                fields[2].isEmpty()
+                                        ? fields[1]
+                                        : "%s (%s)".formatted(fields[1], fields[2]))
+                .toList();
+    }
+
     /** Why a node's log tells little or nothing, and how to change that. */
     private static Optional<String> gap(String end) {
         String pattern = " (set server.tomcat.accesslog.pattern to %h %t \"%r\" %s %{User-Agent}i)";

@@ -8,7 +8,6 @@ import dev.catamaran.tool.upgrade.file.Compose;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import dev.catamaran.tool.upgrade.traffic.Bash;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,16 +23,9 @@ import tools.jackson.databind.JsonNode;
 record ComposeHandover(DockerEngine engine, Workspace workspace, Containers containers)
         implements Handover {
 
-    /** A file in the driver's folder, while restarts must use the operator's files. */
-    private static final String BEGUN = "handover-begun";
-
     /** Finds the container of a node. */
     interface Containers {
         Container of(String address) throws IOException, InterruptedException;
-    }
-
-    static boolean hasBegun(Workspace workspace) {
-        return Files.exists(workspace.folder().resolve(BEGUN));
     }
 
     @Override
@@ -69,7 +61,10 @@ record ComposeHandover(DockerEngine engine, Workspace workspace, Containers cont
             throws IOException, InterruptedException {
         String hash =
                 engine.ask(
-                        DockerEngine.join(workspace.ownProject(), "config", "--hash=" + service));
+                        DockerEngine.join(
+                                workspace.project(workspace.sources()),
+                                "config",
+                                "--hash=" + service));
         return !hash.strip().endsWith(" " + container.label("config-hash"));
     }
 
@@ -131,7 +126,7 @@ record ComposeHandover(DockerEngine engine, Workspace workspace, Containers cont
 
     @Override
     public void begin() throws IOException {
-        workspace.saved().write(BEGUN, "");
+        workspace.restartFrom(workspace.sources());
     }
 
     @Override
@@ -143,6 +138,6 @@ record ComposeHandover(DockerEngine engine, Workspace workspace, Containers cont
                                 .formatted(node.getValue()));
             }
         }
-        Files.deleteIfExists(workspace.folder().resolve(BEGUN));
+        workspace.restartFrom(List.of());
     }
 }

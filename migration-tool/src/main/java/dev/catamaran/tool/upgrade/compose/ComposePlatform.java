@@ -9,6 +9,7 @@ import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.compose.Workspace.Stage;
 import dev.catamaran.tool.upgrade.container.Container;
 import dev.catamaran.tool.upgrade.container.ContainerAddresses;
+import dev.catamaran.tool.upgrade.container.ContainerSettings;
 import dev.catamaran.tool.upgrade.container.DockerEngine;
 import dev.catamaran.tool.upgrade.container.EngineCheck;
 import dev.catamaran.tool.upgrade.container.EnginePlatform;
@@ -21,6 +22,7 @@ import dev.catamaran.tool.upgrade.platform.Request;
 import dev.catamaran.tool.upgrade.platform.ServerRole;
 import dev.catamaran.tool.upgrade.process.CommandProcess.Input;
 import dev.catamaran.tool.upgrade.process.CommandProcess.Output;
+import dev.catamaran.tool.upgrade.settings.StoredVariables;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -162,9 +164,9 @@ public final class ComposePlatform extends EnginePlatform {
      * A restart uses the files that made the container. Compose makes a new one if they have
      * changed.
      */
-    private List<String> projectOf(Container container) {
-        if (ComposeHandover.hasBegun(workspace)) {
-            return workspace.ownProject();
+    private List<String> projectOf(Container container) throws IOException {
+        if (!workspace.restartFiles().isEmpty()) {
+            return workspace.project(workspace.restartFiles());
         }
         List<String> project =
                 new ArrayList<>(workspace.command(container.label("project.working_dir")));
@@ -251,6 +253,62 @@ public final class ComposePlatform extends EnginePlatform {
         return Optional.of(new ComposeHandover(engine, workspace, this::existing));
     }
 
+    private Path finalFile() {
+        return file.hasMembers() ? workspace.file(Stage.NACOS2) : workspace.file(knownTarget());
+    }
+
+    /** An abandoned handover must not decide how the upgraded servers restart. */
+    @Override
+    public void finish(Request request) throws IOException, InterruptedException {
+        super.finish(request);
+        workspace.restartFrom(List.of());
+    }
+
+    /** The driver changes no file of the operator's, so the servers move to its final file. */
+    @Override
+    public Optional<StoredVariables> storedVariables() {
+        return Optional.of(
+                new StoredVariables() {
+                    @Override
+                    public void edit(Edit edit) throws IOException, InterruptedException {
+                        List<String> project = projectOf(existing(file.addresses().get(0)));
+                        ComposeModel model =
+                                ComposeModel.parse(
+                                        engine.ask(
+                                                join(
+                                                        project,
+                                                        "--profile=*",
+                                                        "config",
+                                                        "--format=json")));
+                        boolean changed = false;
+                        for (String service : compose.services().values()) {
+                            ContainerSettings settings = saved.settings(service);
+                            Map<String, String> changes = edit.changes(model.variables(service));
+                            if (!changes.isEmpty()) {
+                                model = model.withImage(service, model.image(service), changes);
+                                saved.save(service, settings.withVariables(changes));
+                                changed = true;
+                            }
+                        }
+                        if (changed) {
+                            workspace.compose(finalFile(), model);
+                            workspace.restartFrom(List.of(finalFile()));
+                        }
+                    }
+
+                    @Override
+                    public List<String> finish() throws IOException, InterruptedException {
+                        String merge =
+                                workspace.writeChanges(
+                                        resolve(workspace.sources()), targetsNacos3());
+                        workspace.restartFrom(List.of());
+                        return List.of(
+                                "your own Compose file would restore the old secrets. %s Then run catamaran upgrade handover."
+                                        .formatted(merge));
+                    }
+                });
+    }
+
     @Override
     public List<String> summaryLines() {
         Path source = workspace.sources().get(0);
@@ -269,13 +327,9 @@ public final class ComposePlatform extends EnginePlatform {
         Path source = workspace.sources().get(0);
         String next;
         if (upgraded) {
-            Path last =
-                    file.hasMembers()
-                            ? workspace.file(Stage.NACOS2)
-                            : workspace.file(knownTarget());
             next =
                     "Use %s in place of %s from now on: docker compose up on the old file would start the old release again."
-                            .formatted(last, source);
+                            .formatted(finalFile(), source);
         } else if (!file.hasMembers()) {
             next = "Do not run docker compose up on %s.".formatted(source);
             if (Files.exists(workspace.file(Stage.OLD))) {

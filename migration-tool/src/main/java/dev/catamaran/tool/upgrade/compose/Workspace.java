@@ -15,12 +15,14 @@ import dev.catamaran.tool.upgrade.container.SavedFiles;
 import dev.catamaran.tool.upgrade.file.Compose;
 import dev.catamaran.tool.upgrade.file.Node;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -36,6 +38,8 @@ record Workspace(Path base, Compose compose, Optional<Node> companion) {
 
     /** Where the service {@link #TOOL} finds this folder. */
     static final String MOUNTED = "/upgrade";
+
+    private static final String RESTART_FILES = "restart-files.txt";
 
     static final String MODEL = "project.json";
 
@@ -150,18 +154,32 @@ record Workspace(Path base, Compose compose, Optional<Node> companion) {
                 .withBindMount(service, saved().processFile(node), SAVED_SETTINGS, true);
     }
 
-    private List<String> compose(Path file, ComposeModel model) throws IOException {
+    List<String> compose(Path file, ComposeModel model) throws IOException {
         String head =
                 "# Written by catamaran upgrade, with all variables filled in. It holds secrets.\n";
         saved().write(String.valueOf(file.getFileName()), head + model.toYaml());
         return join(command(String.valueOf(sources().get(0).getParent())), "--file=" + file);
     }
 
-    /** The start of a Compose command on the operator's own files. */
-    List<String> ownProject() {
+    /** The start of a Compose command on these files. */
+    List<String> project(List<Path> files) {
         return join(
                 command(String.valueOf(sources().get(0).getParent())),
-                sources().stream().map(source -> "--file=" + source).toList());
+                files.stream().map(file -> "--file=" + file).toList());
+    }
+
+    /** Has restarts use these files. Without any, each uses those that made its container. */
+    void restartFrom(List<Path> files) throws IOException {
+        saved().write(
+                        RESTART_FILES,
+                        files.stream().map(file -> file + "\n").collect(Collectors.joining()));
+    }
+
+    List<Path> restartFiles() throws IOException {
+        Path list = folder().resolve(RESTART_FILES);
+        return Files.exists(list)
+                ? Files.readAllLines(list).stream().map(Path::of).toList()
+                : List.of();
     }
 
     /** The start of a Compose command on the project, with this working directory. */

@@ -161,6 +161,13 @@ public record ContainerSettings(
         return variables;
     }
 
+    /** These settings with further variables for the target. */
+    public ContainerSettings withVariables(Map<String, String> changes) {
+        Map<String, String> server = new TreeMap<>(nacos2);
+        server.putAll(changes);
+        return new ContainerSettings(process, report, member, server, companion, trial);
+    }
+
     /** These settings for an image that has this UTF-8 locale. */
     public ContainerSettings withLocale(String locale) {
         Map<String, String> server = withLocale(nacos2, locale);

@@ -27,6 +27,7 @@ import dev.catamaran.tool.upgrade.platform.ServerRole;
 import dev.catamaran.tool.upgrade.process.CommandProcess.Input;
 import dev.catamaran.tool.upgrade.process.CommandProcess.Output;
 import dev.catamaran.tool.upgrade.process.Ssh;
+import dev.catamaran.tool.upgrade.settings.StoredVariables;
 import dev.catamaran.tool.upgrade.traffic.Bash;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,6 +46,9 @@ import java.util.function.Predicate;
 public final class DockerPlatform extends EnginePlatform {
 
     private static final String TRIAL = "-upgrade-trial";
+
+    /** A file in the driver's folder, while a restart must create each container again. */
+    private static final String SECURING = "variables-changed";
 
     private final DockerHosts hosts;
     private final DockerRun docker;
@@ -140,7 +144,11 @@ public final class DockerPlatform extends EnginePlatform {
                 }
             }
             case COMPANION -> create(request, companion(address));
-            case SAME -> {}
+            case SAME -> {
+                if (Files.exists(saved.folder().resolve(SECURING))) {
+                    create(request, nacos(address, docker.nacos2Image(), targetsNacos3()));
+                }
+            }
         }
         if (start) {
             execute(request, List.of("docker", "start", docker.at(address).name()), Input.NONE);
@@ -321,6 +329,43 @@ public final class DockerPlatform extends EnginePlatform {
     @Override
     public boolean refusesWhileStopped() {
         return hosts.engines().stream().noneMatch(DockerEngine::isLocal);
+    }
+
+    @Override
+    public Optional<StoredVariables> storedVariables() {
+        return Optional.of(
+                new StoredVariables() {
+                    @Override
+                    public void edit(Edit edit) throws IOException, InterruptedException {
+                        for (String address : file.addresses()) {
+                            Container container = existing(address);
+                            if (!container.imageName().equals(docker.nacos2Image())
+                                    || !container
+                                            .json()
+                                            .at("/Config/Labels")
+                                            .has("catamaran.definition")) {
+                                throw new IOException(
+                                        "the driver has not made the container %s from this file, and would lose your changes to it"
+                                                .formatted(container));
+                            }
+                            Map<String, String> changes = edit.changes(settings(address).nacos2());
+                            if (!changes.isEmpty()) {
+                                saved.write(SECURING, "");
+                                saved.save(name(address), settings(address).withVariables(changes));
+                            }
+                        }
+                    }
+
+                    @Override
+                    public List<String> finish() throws IOException {
+                        Files.deleteIfExists(saved.folder().resolve(SECURING));
+                        List<String> lines = new ArrayList<>();
+                        for (String address : file.addresses()) {
+                            lines.add(address + ": " + advice(address));
+                        }
+                        return lines;
+                    }
+                });
     }
 
     @Override

@@ -130,9 +130,11 @@ public record Admission(
 
     private void refuseUnfinishedRestart() throws StepFailedException {
         if (takeOver.isEmpty() && unfinished.filter(job -> job.progress().restarts()).isPresent()) {
+            boolean secures = unfinished.get().progress().secures();
             throw new StepFailedException(
-                    "a restart of this cluster has not ended. Finish it with catamaran upgrade"
-                            + " restart, or add --take-over");
+                    "a %s of this cluster has not ended. Finish it with catamaran upgrade %s, or add --take-over"
+                            .formatted(
+                                    secures ? "job" : "restart", secures ? "secure" : "restart"));
         }
     }
 
@@ -151,8 +153,11 @@ public record Admission(
     public JobProgress restartAny(Platform platform)
             throws StepFailedException, InterruptedException {
         refuseOtherDrivers();
-        Optional<JobProgress> resumed = resumed(JobProgress::restarts);
+        Optional<JobProgress> resumed = resumed(job -> job.restarts() && !job.secures());
         if (resumed.isPresent()) {
+            if (resumed.get().secures()) {
+                refuseUnfinishedRestart();
+            }
             if (!resumed.get().restarts()) {
                 throw new StepFailedException(
                         "an upgrade of this cluster has not ended. Finish it or roll it back"
@@ -194,19 +199,23 @@ public record Admission(
     }
 
     /**
-     * Checks the operator's definition of the servers, and returns whether the handover must
-     * restart them, or finish their restart.
+     * Checks the operator's definition of the servers. Returns the progress with which the
+     * handover's restarts begin or go on; empty if it needs none.
      */
-    public boolean handoverNeedsRestart(Optional<Handover> handover, Set<String> accepted)
+    public Optional<JobProgress> handover(Platform platform, Set<String> accepted)
             throws IOException, StepFailedException, InterruptedException {
         refuseOtherDrivers();
         Optional<JobProgress> open = knownJob();
+        if (open.filter(JobProgress::secures).isPresent()) {
+            refuseUnfinishedRestart();
+        }
         if (open.filter(job -> !job.restarts()).isPresent()) {
             throw new StepFailedException(
                     "an upgrade of this cluster has not ended. Finish it or roll it back first");
         }
+        Optional<Handover> handover = platform.inspector().handover();
         if (handover.isEmpty()) {
-            return false;
+            return Optional.empty();
         }
         Handover.Result result = handover.get().check(accepted);
         if (!result.findings().isEmpty()) {
@@ -214,7 +223,38 @@ public record Admission(
                     "the handover cannot begin, and no server was changed", result.findings());
         }
         result.notes().forEach(observer::warn);
-        return result.needsRestart() || open.isPresent();
+        return result.needsRestart() || open.isPresent()
+                ? Optional.of(restartAny(platform))
+                : Optional.empty();
+    }
+
+    /**
+     * The progress with which {@code upgrade secure} begins or goes on; empty if nothing is to do.
+     */
+    public Optional<JobProgress> secure(Platform platform, Set<String> accepted)
+            throws IOException, StepFailedException, InterruptedException {
+        refuseOtherDrivers();
+        Optional<JobProgress> resumed = resumed(JobProgress::secures);
+        if (resumed.isPresent() && !resumed.get().secures()) {
+            refuseUnfinishedRestart();
+            throw new StepFailedException(
+                    "an upgrade of this cluster has not ended. Finish it or roll it back first");
+        }
+        if (resumed.isPresent()) {
+            return resumed;
+        }
+        Set<Software> allowed = Step.of(Step.Kind.SECURE_SETTINGS).allowed();
+        refuse(
+                "secure needs a healthy Nacos 2.x or 3.x. Repair what catamaran doctor reports, or"
+                        + " upgrade first",
+                observer.poll(
+                        "a healthy cluster",
+                        Duration.ofSeconds(15),
+                        () -> observer.state().unready(allowed)));
+        Optional<SecurePlan> plan =
+                new SecureCheck(observer, platform.inspector(), accepted).plan();
+        plan.ifPresent(one -> one.lines().forEach(observer.log()));
+        return plan.map(one -> JobProgress.of(false, one.steps(), paused()));
     }
 
     private boolean writesTwice() throws StepFailedException, InterruptedException {

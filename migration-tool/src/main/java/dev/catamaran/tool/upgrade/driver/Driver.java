@@ -5,6 +5,7 @@ import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.registry.reconcile.Difference;
 import dev.catamaran.tool.live.admin.OrderResult;
 import dev.catamaran.tool.live.nacos.replay.PublicRoutes;
+import dev.catamaran.tool.security.SecurityState;
 import dev.catamaran.tool.upgrade.ClientBarrier;
 import dev.catamaran.tool.upgrade.ClusterClient;
 import dev.catamaran.tool.upgrade.JobProgress;
@@ -73,7 +74,8 @@ public final class Driver {
         INTERRUPTED,
         /** A step failed or did harm, and was taken back. */
         UNDONE,
-        RESTARTED
+        RESTARTED,
+        SECURED
     }
 
     /**
@@ -118,6 +120,7 @@ public final class Driver {
     private final Holds holds;
     private final RestartStep restarts;
     private final CompanionControl companion;
+    private final SecureSteps secure;
     private boolean mustTakeLock;
     private AllowedMissing allowedMissing;
 
@@ -143,6 +146,7 @@ public final class Driver {
         this.holds = holds;
         this.restarts = new RestartStep(context);
         this.companion = new CompanionControl(observer, job, watcher);
+        this.secure = new SecureSteps(observer, job, options.accepted());
         this.mustTakeLock = options.takeOver();
         this.phases =
                 new PhaseChange(
@@ -361,7 +365,7 @@ public final class Driver {
             return Outcome.PAUSED;
         }
         if (job.progress().restarts()) {
-            return Outcome.RESTARTED;
+            return job.progress().secures() ? Outcome.SECURED : Outcome.RESTARTED;
         }
         return job.progress().rollback() ? Outcome.ROLLED_BACK : Outcome.UPGRADED;
     }
@@ -474,6 +478,25 @@ public final class Driver {
                 return gate.pass(step, allowedMissing) + moved;
             }
 
+            case SECURE_SETTINGS -> {
+                begin(step);
+                secure.changeSettings();
+            }
+            case AWAIT_TOKENS -> {
+                holds.release(context, Hold.Occasion.CALM);
+                return secure.awaitTokens(step);
+            }
+            case CHANGE_SECRETS -> {
+                begin(step);
+                String pause = secure.changeSecrets();
+                return gate.pass(step, allowedMissing) + pause;
+            }
+            case VERIFY_SECURITY -> {
+                gate.awaitReady(step);
+                secure.verify().forEach(line -> timeline.record(Event.Kind.TO_DO, line));
+                return "every server refuses the old credentials";
+            }
+
             // no gate: a cluster that would fail one is the reason to roll back
             case BACK_TO_MIRRORING -> {
                 phases.moveTo(Phase.MIRRORING, Phase.LEGACY);
@@ -514,11 +537,23 @@ public final class Driver {
         holds.release(context, Hold.Occasion.CALM);
         canaries.lock(holds.before(observer, job.inspector()));
         gate.fingerprint().take();
+        saveSecurity();
         gate.edits().track();
         // a rollback has this step only if no server needs a restart
         if (!job.progress().rollback()) {
             protect(step);
         }
+    }
+
+    /** Only the summary needs it, to say what the job has closed. */
+    private void saveSecurity() throws IOException {
+        SecurityState before;
+        try {
+            before = observer.security();
+        } catch (IOException unknown) {
+            return;
+        }
+        job.store().save(Saved.SECURITY, before);
     }
 
     private boolean isInRestart() {
@@ -527,7 +562,10 @@ public final class Driver {
 
     /** Prepares for a step that may affect applications. */
     private void protect(Step step) throws IOException, StepFailedException, InterruptedException {
-        if (!isInRestart() && job.store().read(Saved.FINGERPRINT).isEmpty()) {
+        // a fingerprint of servers whose authentication is paused would demand that it stays so
+        if (!isInRestart()
+                && step.kind() != Step.Kind.CHANGE_SECRETS
+                && job.store().read(Saved.FINGERPRINT).isEmpty()) {
             // a job that has taken over compares with the cluster as it has found it
             gate.awaitReady(step);
             holds.release(context, Hold.Occasion.CALM);

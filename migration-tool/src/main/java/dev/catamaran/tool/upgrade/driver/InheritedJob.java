@@ -70,6 +70,7 @@ public record InheritedJob(Optional<JobProgress> job, List<String> holds) {
     /** Until then a new job is the better choice, because it runs the check and the trial again. */
     private static boolean hasTouchedServers(JobProgress progress) {
         return progress.rollback()
+                || progress.secures()
                 || progress.has(Mark.NODE)
                 || progress.steps().stream()
                         .limit(progress.done().size() + 1L)

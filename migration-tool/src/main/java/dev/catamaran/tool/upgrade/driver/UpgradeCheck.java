@@ -4,6 +4,9 @@ import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.tool.companion.SecurityNotes;
 import dev.catamaran.tool.release.ReleaseDifferences;
+import dev.catamaran.tool.security.Advisory;
+import dev.catamaran.tool.security.Exposure;
+import dev.catamaran.tool.security.SecurityState;
 import dev.catamaran.tool.upgrade.Observer;
 import dev.catamaran.tool.upgrade.Platform;
 import dev.catamaran.tool.upgrade.PlatformInspector;
@@ -96,7 +99,7 @@ public record UpgradeCheck(Observer observer, Platform platform) {
         }
         CheckResult result = new CheckResult(findings, notes).and(nodes(cluster, instances, store));
         if (hasContent) {
-            result = result.and(store.end(result.stores())).withNotes(defaultPasswordNote());
+            result = result.and(store.end(result.stores()));
         }
         PlatformInspector inspector = platform.inspector();
         if (cluster.nodes().stream().anyMatch(node -> node.problems().isEmpty())) {
@@ -132,6 +135,7 @@ public record UpgradeCheck(Observer observer, Platform platform) {
         targets.addAll(result.releases());
         result = result.and(secondJob(result, accepted, targets));
         if (healthy) {
+            result = result.and(security(targets, accepted));
             TargetCheck needs = readTargets(cluster, result, targets, accepted);
             result = result.and(needs.run(listed, store.items().keySet()));
             ImpactCheck impact =
@@ -199,22 +203,48 @@ public record UpgradeCheck(Observer observer, Platform platform) {
         return observer.poll("equal records", limit, agreement);
     }
 
-    private List<String> defaultPasswordNote() {
+    /** Refuses a target that would have a critical hole in the configuration that runs now. */
+    private CheckResult security(List<String> targets, Set<String> accepted) {
+        SecurityState now;
         try {
-            String server = observer.file().addresses().get(0);
-            String note =
-                    SecurityNotes.PREFIX
-                            + "the user nacos has the default password. Change it in the"
-                            + " console, and in the applications that use it.";
-            return observer.cluster().content().takesDefaultPassword(server)
-                    ? List.of(note)
-                    : List.of();
+            now = observer.security();
         } catch (IOException e) {
-            return List.of(
-                    SecurityNotes.PREFIX
-                            + "whether the user nacos has the default password is unknown: "
-                            + e.getMessage());
+            String note =
+                    "the target's known holes were not checked, because the servers cannot be"
+                            + " asked: ";
+            return CheckResult.ofNotes(List.of(SecurityNotes.PREFIX + note + e.getMessage()));
         }
+        List<Finding> findings = new ArrayList<>();
+        List<String> notes = new ArrayList<>();
+        if (now.has(Exposure.DEFAULT_PASSWORD)) {
+            notes.add(
+                    SecurityNotes.PREFIX
+                            + "the user nacos has the default password. Change it in the console,"
+                            + " and in the applications that use it.");
+        }
+        Optional<MemberVersion> last =
+                targets.stream().reduce((earlier, later) -> later).flatMap(MemberVersion::parse);
+        for (Advisory advisory : last.map(now::advisoriesOf).orElse(List.of())) {
+            String evidence =
+                    "Nacos %s would have %s in this configuration; see %s"
+                            .formatted(last.orElseThrow(), advisory.title(), advisory.source());
+            boolean isAccepted =
+                    accepted.contains(advisory.id())
+                            || (advisory.condition() == Advisory.Condition.NO_AUTHENTICATION
+                                    && accepted.contains("open-admin-api"));
+            if (advisory.isCritical() && !isAccepted) {
+                findings.add(
+                        new Finding(
+                                "",
+                                "critical-hole",
+                                evidence,
+                                "%s. Or add --accept %s"
+                                        .formatted(advisory.remedy(), advisory.id())));
+            } else {
+                notes.add(SecurityNotes.PREFIX + evidence);
+            }
+        }
+        return new CheckResult(findings, notes);
     }
 
     private static CheckResult describe(List<Client> clients) {

@@ -1,5 +1,7 @@
 package dev.catamaran.tool.upgrade.hosts;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.catamaran.tool.upgrade.traffic.ScriptedSettings;
 import java.io.IOException;
 import java.util.List;
@@ -16,12 +18,13 @@ final class HostSettings extends ScriptedSettings {
     }
 
     @Override
-    protected String run(String address, List<String> arguments)
+    protected String run(String address, List<String> arguments, String input)
             throws IOException, InterruptedException {
-        String[] action =
-                Stream.concat(Stream.of("beside-server"), arguments.stream())
-                        .toArray(String[]::new);
-        return hosts.apply(address).ask(action).outOrFail("");
+        List<String> action =
+                Stream.concat(Stream.of("beside-server"), arguments.stream()).toList();
+        return hosts.apply(address)
+                .ask(action, out -> out.write(input.getBytes(UTF_8)))
+                .outOrFail("");
     }
 
     @Override

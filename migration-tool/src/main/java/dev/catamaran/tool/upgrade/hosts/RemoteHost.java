@@ -58,7 +58,7 @@ record RemoteHost(ProgramRunner programs, Ssh ssh, UpgradeFile file, Host host) 
     /**
      * Tries once more after a failed connection. More attempts with a wrong login could lock it.
      */
-    private Output ask(List<String> action, Input input) throws IOException, InterruptedException {
+    Output ask(List<String> action, Input input) throws IOException, InterruptedException {
         HostAction call = call(action);
         Output output = call.run(programs, input, file.times().command());
         if (output.exitCode() != Ssh.NOT_CONNECTED) {

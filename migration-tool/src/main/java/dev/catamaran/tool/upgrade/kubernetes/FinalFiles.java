@@ -1,15 +1,22 @@
 package dev.catamaran.tool.upgrade.kubernetes;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.catamaran.tool.live.nacos.ServerApi;
+import dev.catamaran.tool.upgrade.file.Kubernetes;
 import dev.catamaran.tool.upgrade.file.YamlText;
 import dev.catamaran.tool.upgrade.platform.Resources;
+import dev.catamaran.tool.upgrade.settings.StoredVariables;
+import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -41,16 +48,20 @@ final class FinalFiles {
         List<JsonNode> objects = new ArrayList<>();
         services.forEach(service -> objects.add(declared(Kind.SERVICE, service)));
         objects.add(declared(new Workload(statefulSet, "").kind(), statefulSet));
-        ObjectNode placed = (ObjectNode) secret.deepCopy();
-        placed.withObject("/metadata").set("namespace", statefulSet.at("/metadata/namespace"));
         Map<String, String> files = new LinkedHashMap<>();
         String head = "# Nacos as it runs now. It needs the Secret of %s, and %s/volumes.yaml.\n";
         files.put(MANIFEST, head.formatted(SECRET, ForGit.FOLDER) + documents(objects));
-        files.put(SECRET, "# The variables of Nacos, with its secrets.\n" + YamlText.of(placed));
+        files.put(SECRET, secretFile(secret, statefulSet));
         if (isOfHelm(statefulSet)) {
             files.put(VALUES, values(image));
         }
         return files;
+    }
+
+    private static String secretFile(JsonNode secret, JsonNode workload) {
+        ObjectNode placed = (ObjectNode) secret.deepCopy();
+        placed.withObject("/metadata").set("namespace", workload.at("/metadata/namespace"));
+        return "# The variables of Nacos, with its secrets.\n" + YamlText.of(placed);
     }
 
     static String documents(List<JsonNode> objects) {
@@ -337,6 +348,56 @@ final class FinalFiles {
                     .put("kind", Json.text(patch, "/kind"))
                     .put("name", Json.name(patch));
             entry.put("patch", YamlText.of(patch));
+        }
+    }
+
+    /** The driver's Secret with the servers' variables, which its final file follows. */
+    record SettingsSecret(ApiClient api, Workspace workspace, Kubernetes target)
+            implements StoredVariables {
+
+        @Override
+        public void edit(Edit edit) throws IOException, InterruptedException {
+            Workload workload = api.workload(target);
+            String name =
+                    workload.nacos().path("envFrom").findValuesAsString("name").stream()
+                            .filter(
+                                    one ->
+                                            one.matches(
+                                                    workload.name() + "-nacos(2|-\\p{XDigit}{8})"))
+                            .reduce((earlier, later) -> later)
+                            .orElseThrow(
+                                    () ->
+                                            new IOException(
+                                                    "the pods lack the Secret that an upgrade by"
+                                                            + " Catamaran adds"));
+            // the Role may not get a Secret, but the answer to an empty patch has it
+            JsonNode secret = api.patch(Kind.SECRET, name, Json.of(List.of()), true);
+            Map<String, String> variables = new TreeMap<>();
+            secret.path("data")
+                    .forEachEntry(
+                            (key, value) ->
+                                    variables.put(
+                                            key,
+                                            new String(
+                                                    Base64.getDecoder().decode(value.asString()),
+                                                    UTF_8)));
+            Map<String, String> changes = edit.changes(variables);
+            if (!changes.isEmpty()) {
+                variables.putAll(changes);
+                ObjectNode changed = Json.secret(name, variables);
+                api.apply(Kind.SECRET, changed);
+                String file = secretFile(changed, workload.json());
+                workspace.writeFinal(
+                        SECRET,
+                        withEarlierSecrets(file, workspace.readFinal(SECRET), workload.template()));
+            }
+        }
+
+        @Override
+        public List<String> finish() {
+            return List.of(
+                    "the Secret of %s/%s/%s has the new settings. Replace any copy that you keep, since it would restore the old secrets."
+                            .formatted(target.dir(), Workspace.FINAL, SECRET));
         }
     }
 }

@@ -26,6 +26,7 @@ import dev.catamaran.tool.upgrade.platform.ServerControl;
 import dev.catamaran.tool.upgrade.platform.ServerRole;
 import dev.catamaran.tool.upgrade.process.CommandProcess;
 import dev.catamaran.tool.upgrade.settings.SettingsControl;
+import dev.catamaran.tool.upgrade.settings.StoredVariables;
 import dev.catamaran.tool.upgrade.traffic.AccessLogScript;
 import dev.catamaran.tool.upgrade.traffic.Bash;
 import dev.catamaran.tool.upgrade.traffic.ScriptedSettings;
@@ -565,6 +566,11 @@ public final class KubernetesPlatform implements ServerControl {
                                 .formatted(files),
                         warning)
                 : List.of(warning);
+    }
+
+    @Override
+    public Optional<StoredVariables> storedVariables() throws IOException {
+        return Optional.of(new FinalFiles.SettingsSecret(api(), workspace, target));
     }
 
     @Override

@@ -345,7 +345,10 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
             List<JsonNode> own = volumesOf(init);
             if (own.stream().anyMatch(one -> one.has("emptyDir") && volumes.contains(one))
                     && own.stream().allMatch(PodTemplates::isTransient)) {
-                template.withArray("/spec/initContainers").add(init);
+                // with a server's requests, it would not fit on a full node
+                ObjectNode small = (ObjectNode) init.deepCopy();
+                template.withArray("/spec/initContainers")
+                        .add(small.set("resources", helperResources("16Mi")));
                 volumes.addAll(own);
             }
         }

@@ -3,6 +3,7 @@ package dev.catamaran.tool.upgrade.live;
 import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.tool.live.Credentials;
 import dev.catamaran.tool.live.Parallel;
+import dev.catamaran.tool.live.RefusedException;
 import dev.catamaran.tool.live.ServerAddress;
 import dev.catamaran.tool.live.admin.AdminClient;
 import dev.catamaran.tool.live.admin.Order;
@@ -12,6 +13,8 @@ import dev.catamaran.tool.live.nacos.ConfigClient;
 import dev.catamaran.tool.live.nacos.LiveServer;
 import dev.catamaran.tool.live.nacos.ServerApi;
 import dev.catamaran.tool.model.Member;
+import dev.catamaran.tool.security.SecurityProbe;
+import dev.catamaran.tool.security.SecurityState;
 import dev.catamaran.tool.upgrade.Canary;
 import dev.catamaran.tool.upgrade.ClusterClient;
 import dev.catamaran.tool.upgrade.ContentClient;
@@ -125,6 +128,25 @@ public final class HttpCluster implements ClusterClient, AutoCloseable {
         return at(
                 address,
                 node -> node.identify().standalone() ? Set.of(address) : node.members().keySet());
+    }
+
+    @Override
+    public SecurityState security(String address) throws IOException {
+        return at(address, node -> SecurityProbe.read(node.server().locate(), tokenIfAny(node)));
+    }
+
+    /** A server without authentication may refuse every login. */
+    private static String tokenIfAny(NodeReader node) throws IOException {
+        try {
+            return node.server().token();
+        } catch (RefusedException refused) {
+            return "";
+        }
+    }
+
+    @Override
+    public Duration tokenLifetime(String address) throws IOException {
+        return at(address, node -> node.server().tokenLifetime());
     }
 
     @Override

@@ -1,13 +1,10 @@
 package dev.catamaran.tool.upgrade.live;
 
 import dev.catamaran.tool.config.ConfigBackup;
-import dev.catamaran.tool.live.Credentials;
 import dev.catamaran.tool.live.Parallel;
-import dev.catamaran.tool.live.RefusedException;
 import dev.catamaran.tool.live.nacos.AccountLists;
 import dev.catamaran.tool.live.nacos.ConfigClient;
 import dev.catamaran.tool.live.nacos.ConfigPages;
-import dev.catamaran.tool.live.nacos.LiveServer;
 import dev.catamaran.tool.model.config.ConfigKey;
 import dev.catamaran.tool.model.config.ContentKey;
 import dev.catamaran.tool.model.config.Release;
@@ -104,16 +101,6 @@ record HttpContentClient(Function<String, NodeReader> nodes) implements ContentC
     public List<ConfigClient.HistoryEntry> history(String address, ConfigKey config)
             throws IOException {
         return configs(address).history(config);
-    }
-
-    @Override
-    public boolean takesDefaultPassword(String address) throws IOException {
-        Credentials stock = new Credentials("nacos", "nacos");
-        try (LiveServer server = new LiveServer(nodes.apply(address).server().locate(), stock)) {
-            return !server.token().isEmpty();
-        } catch (RefusedException e) {
-            return false;
-        }
     }
 
     @Override

@@ -7,10 +7,12 @@ import dev.catamaran.tool.job.JobState;
 import dev.catamaran.tool.job.Journal;
 import dev.catamaran.tool.job.LeaseKeeper;
 import dev.catamaran.tool.job.Worker;
+import dev.catamaran.tool.security.SecurityState;
 import dev.catamaran.tool.upgrade.ClusterClient;
 import dev.catamaran.tool.upgrade.JobProgress;
 import dev.catamaran.tool.upgrade.Observer;
 import dev.catamaran.tool.upgrade.Platform;
+import dev.catamaran.tool.upgrade.Saved;
 import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.driver.Admission;
 import dev.catamaran.tool.upgrade.driver.Driver;
@@ -24,6 +26,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -218,10 +221,23 @@ public record UpgradeJob(
         boolean upgraded = result.outcome() == Driver.Outcome.UPGRADED;
         List<String> left =
                 progress.restarts() ? List.of() : platform.inspector().leftBehind(upgraded);
-        List<String> lines = upgraded ? summaryLines(platform) : List.of();
+        List<String> lines = new ArrayList<>();
+        if (upgraded || result.outcome() == Driver.Outcome.SECURED) {
+            lines.addAll(securityLines(store.read(Saved.SECURITY)));
+        }
+        lines.addAll(upgraded ? summaryLines(platform) : List.of());
         UpgradeReport report =
                 new UpgradeReport(id, observer.file().addresses(), result, events, left, lines);
         return new Ending(id, result, write(report, folder), report.harm(), report.summary());
+    }
+
+    /** The summary's lines on the known holes that are closed, and those that are open now. */
+    public List<String> securityLines(Optional<SecurityState> before) {
+        try {
+            return observer.security().summaryLines(before);
+        } catch (IOException e) {
+            return List.of("Security:  unknown; ask catamaran doctor. " + e.getMessage());
+        }
     }
 
     private static List<String> summaryLines(Platform platform) {
@@ -276,7 +292,7 @@ public record UpgradeJob(
     private void finish(Claim claim, Driver.Result result) {
         JobState state =
                 switch (result.outcome()) {
-                    case UPGRADED, ROLLED_BACK, RESTARTED -> JobState.DONE;
+                    case UPGRADED, ROLLED_BACK, RESTARTED, SECURED -> JobState.DONE;
                     case PAUSED, UNCONFIRMED, INTERRUPTED -> JobState.QUEUED;
                     case REFUSED -> JobState.REFUSED;
                     case FAILED, UNDONE -> JobState.FAILED;

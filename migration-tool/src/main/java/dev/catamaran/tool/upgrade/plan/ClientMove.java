@@ -18,6 +18,15 @@ public record ClientMove(String connection, String from, String to) {
                 : spread(server, connections.getOrDefault(server, List.of()), others);
     }
 
+    /** The moves that bring every client to one server. */
+    public static List<ClientMove> gathering(String server, Map<String, List<String>> connections) {
+        List<ClientMove> moves = new ArrayList<>();
+        connections.forEach(
+                (from, own) -> own.forEach(one -> moves.add(new ClientMove(one, from, server))));
+        moves.removeIf(move -> move.from().equals(server));
+        return moves;
+    }
+
     /** The moves that even out the servers; none unless one is a tenth above the average. */
     public static List<ClientMove> balancing(Map<String, List<String>> connections) {
         Map<String, Integer> counts = counts(connections);

@@ -38,7 +38,7 @@ public record Inventory(
                         .flatMap(entry -> entry.instances().values().stream()));
     }
 
-    Set<String> persistent() {
+    public Set<String> persistent() {
         return records.entries().values().stream()
                 .flatMap(entry -> entry.instances().keySet().stream())
                 .map(Object::toString)

@@ -17,7 +17,8 @@ import java.util.stream.Stream;
  * One step of an upgrade or a rollback. A replacement has a number instead of an address, because
  * its node is chosen when it begins, by who leads then.
  *
- * @param number counts the replacements of one kind from 1; 0 for other steps
+ * @param number counts the replacements of one kind from 1. For {@link Kind#AWAIT_TOKENS} it is the
+ *     earlier token lifetime in seconds, and for other steps 0
  * @param from outside the staged way, the earlier release that the step concerns; may be empty
  * @param to the later release, also in a rollback; empty in the staged way
  */
@@ -66,7 +67,13 @@ public record Step(Kind kind, int number, String from, String to) {
         REPLACE("stop Nacos %1$s, convert a copy of its data, and start %2$s"),
         ROLL_BACK("roll back: put Nacos %1$s back on one node"),
         RETURN("roll back: stop Nacos %2$s, and start the old server with the current data"),
-        RESTART("restart a server, the leader last");
+        RESTART("restart a server, the leader last"),
+        SECURE_SETTINGS(
+                "stop trusting the user agent, close the actuator routes, and prepare the change of"
+                        + " secrets"),
+        AWAIT_TOKENS("wait until every application has a short-lived token"),
+        CHANGE_SECRETS("replace the published secrets at all servers at once"),
+        VERIFY_SECURITY("confirm that every server refuses the old credentials");
 
         private final String title;
 
@@ -86,7 +93,7 @@ public record Step(Kind kind, int number, String from, String to) {
 
     /** The name for {@code --until} and for messages. */
     public String name() {
-        return number == 0 ? kind.key() : kind.key() + "-" + number;
+        return number == 0 || kind == Kind.AWAIT_TOKENS ? kind.key() : kind.key() + "-" + number;
     }
 
     public String title() {
@@ -148,7 +155,17 @@ public record Step(Kind kind, int number, String from, String to) {
     /** What may run on the nodes when the step has ended. */
     public Set<Software> allowed() {
         return switch (kind) {
-            case COMPARE, DOUBLE_WRITE, ROLL, LAST_ROLL, REBALANCE, ROLL_BACK, RESTART ->
+            case COMPARE,
+                    DOUBLE_WRITE,
+                    ROLL,
+                    LAST_ROLL,
+                    REBALANCE,
+                    ROLL_BACK,
+                    RESTART,
+                    SECURE_SETTINGS,
+                    AWAIT_TOKENS,
+                    CHANGE_SECRETS,
+                    VERIFY_SECURITY ->
                     Set.of(NACOS_2, NACOS_3);
             case REPLACE, RETURN -> Set.of(NACOS_1, NACOS_2, NACOS_3);
             case CATAMARAN, NACOS1 -> Set.of(NACOS_1, CATAMARAN);
@@ -208,7 +225,10 @@ public record Step(Kind kind, int number, String from, String to) {
                     SOAK,
                     FINALIZED,
                     STOP_COMPANION,
-                    COMPARE ->
+                    COMPARE,
+                    SECURE_SETTINGS,
+                    AWAIT_TOKENS,
+                    VERIFY_SECURITY ->
                     false;
             case SCHEMA,
                     CATAMARAN,
@@ -226,7 +246,8 @@ public record Step(Kind kind, int number, String from, String to) {
                     REPLACE,
                     ROLL_BACK,
                     RETURN,
-                    RESTART ->
+                    RESTART,
+                    CHANGE_SECRETS ->
                     true;
         };
     }
@@ -267,7 +288,11 @@ public record Step(Kind kind, int number, String from, String to) {
                     BACK_TO_LEGACY,
                     DOUBLE_WRITE,
                     EXPORT,
-                    REBALANCE ->
+                    REBALANCE,
+                    SECURE_SETTINGS,
+                    AWAIT_TOKENS,
+                    CHANGE_SECRETS,
+                    VERIFY_SECURITY ->
                     List.of();
         };
     }

@@ -22,6 +22,9 @@ final class RunSummary {
     private static final Pattern GAP =
             Pattern.compile("; (" + OUTAGE + "|[\\w ]+ waited or failed for about) (\\d{1,9}) s");
 
+    private static final Pattern PAUSE =
+            Pattern.compile("authentication was disabled for at most \\d+ s");
+
     private RunSummary() {}
 
     static List<String> lines(
@@ -57,7 +60,15 @@ final class RunSummary {
                                 "Gaps:      " + gaps(events),
                                 "Missing:   " + missing(events) + ".",
                                 "Next:      " + next(result.outcome())));
+        done.stream()
+                .flatMap(step -> PAUSE.matcher(step.summary()).results())
+                .forEach(pause -> lines.add(lines.size() - 1, "Security:  " + pause.group() + "."));
         lines.addAll(lines.size() - 1, platformLines);
+        events.stream()
+                .filter(event -> event.kind() == Event.Kind.TO_DO)
+                .map(event -> "To do:     " + event.text())
+                .distinct()
+                .forEach(line -> lines.add(lines.size() - 1, line));
         if (result.outcome() != Driver.Outcome.UPGRADED) {
             lines.addAll(
                     0,
@@ -135,7 +146,7 @@ final class RunSummary {
         return switch (outcome) {
             case UPGRADED -> "check your applications, and read \"What remains\" in the report.";
             case ROLLED_BACK -> "check your applications. The same file can begin another upgrade.";
-            case RESTARTED -> "check your applications.";
+            case RESTARTED, SECURED -> "check your applications.";
             case PAUSED, UNCONFIRMED -> "resume the job when you are ready.";
             case INTERRUPTED -> "resume the job soon, since a server may be stopped.";
             case REFUSED, FAILED, UNDONE ->

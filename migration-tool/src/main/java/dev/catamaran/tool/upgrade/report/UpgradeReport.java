@@ -72,6 +72,8 @@ public record UpgradeReport(
             case ROLLED_BACK ->
                     "Rolled back%s: every node runs %s.".formatted(differences, earlier(progress));
             case RESTARTED -> "Restarted: every server has restarted, and every check has passed.";
+            case SECURED ->
+                    "Secured: every server has its new settings, and every check has passed.";
             case PAUSED -> "Paused before " + next + ".";
             case UNCONFIRMED ->
                     progress.target().isEmpty()
@@ -107,7 +109,7 @@ public record UpgradeReport(
     private String title() {
         JobProgress progress = result.progress();
         if (progress.restarts()) {
-            return "Restart of " + later(progress);
+            return (progress.secures() ? "Securing of " : "Restart of ") + later(progress);
         }
         return (progress.rollback() ? "Rollback of the upgrade" : "Upgrade")
                 + " from %s to %s".formatted(earlier(progress), later(progress));
@@ -129,7 +131,7 @@ public record UpgradeReport(
         boolean harmless =
                 harm().isEmpty() && events.stream().noneMatch(one -> one.kind() == Event.Kind.UNDO);
         return switch (result.outcome()) {
-            case UPGRADED, RESTARTED -> harmless ? "good" : "open";
+            case UPGRADED, RESTARTED, SECURED -> harmless ? "good" : "open";
             case FAILED, REFUSED -> "bad";
             case ROLLED_BACK -> result.progress().differences().isEmpty() ? "open" : "bad";
             case UNDONE, PAUSED, UNCONFIRMED, INTERRUPTED -> "open";
@@ -222,6 +224,7 @@ public record UpgradeReport(
         for (Event event : events) {
             if (!event.text().isEmpty()
                     && event.kind() != Event.Kind.EXPOSURE
+                    && event.kind() != Event.Kind.TO_DO
                     && event.kind() != Event.Kind.NOTE) {
                 String kind = event.kind().name().toLowerCase(Locale.ROOT);
                 rows.add(new Row(event.atMs(), kind, kind, "", "", event.text()));

@@ -25,7 +25,12 @@ public record Holds(List<Hold> all) {
     /** In the order of their release, which admits clients first. */
     public static final Holds OF_DRIVER =
             new Holds(
-                    List.of(PushHold.HOLD, ClientAccess.HOLD, ExpiryPause.HOLD, SettingsHold.HOLD));
+                    List.of(
+                            PushHold.HOLD,
+                            ClientAccess.HOLD,
+                            ExpiryPause.HOLD,
+                            SettingsHold.HOLD,
+                            AuthenticationHold.HOLD));
 
     private static final Duration READ_LIMIT = Duration.ofSeconds(10);
 

@@ -4,9 +4,11 @@ import dev.catamaran.tool.upgrade.Mark;
 import dev.catamaran.tool.upgrade.Observer;
 import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.TrafficControl;
+import dev.catamaran.tool.upgrade.plan.ClientMove;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +30,9 @@ record LeaderTransfer(Restart restart, Map<String, String> successors) {
 
     /** The longest time for which a Nacos server sends writes to a former raft leader. */
     private static final long LEADER_LOOKUP_MS = 10_500;
+
+    /** Up to this many gRPC connections, one server is trusted to serve a whole cluster's. */
+    private static final int GATHER_LIMIT = 1_000;
 
     /** A member passes writes on to a Nacos leader, so none fails as long as it keeps running. */
     static final Action OFF_MEMBER =
@@ -53,6 +58,13 @@ record LeaderTransfer(Restart restart, Map<String, String> successors) {
                             plan(restart, restart.observer().state()).makeWhileWritesWait();
                         }
                     });
+
+    /**
+     * Where clients already write over gRPC, only the new leader itself fails none of their
+     * persistent writes. So they all use that server until the others have found it.
+     */
+    static final Action WITH_CLIENTS =
+            Action.whileServing("move-leaders-with-clients", LeaderTransfer::withClients);
 
     /**
      * Closing the port and moving the leaders each fail some writes, so they share their seconds.
@@ -105,6 +117,36 @@ record LeaderTransfer(Restart restart, Map<String, String> successors) {
         Observer.Action write = () -> restart.gate().canaries().writeThroughEveryOwner(all);
         if (!successors.isEmpty()) {
             restart.barrier().delayWrites(this::make, write.asCheck());
+        }
+    }
+
+    private static void withClients(Restart restart)
+            throws IOException, StepFailedException, InterruptedException {
+        LeaderTransfer transfer = plan(restart, restart.observer().state());
+        Optional<String> leader = transfer.successors.values().stream().findFirst();
+        if (leader.isEmpty() || !restart.barrier().canDelayWrites(restart.node())) {
+            return;
+        }
+        int clients = restart.drain().connections().values().stream().mapToInt(List::size).sum();
+        if (clients == 0
+                || clients > GATHER_LIMIT
+                || restart.observer().inventory(leader.get()).persistent().isEmpty()) {
+            return;
+        }
+        List<String> others = new ArrayList<>(restart.observer().addresses());
+        others.removeAll(List.of(restart.node(), leader.get()));
+        try {
+            // a load balancer would otherwise send the moved clients there again
+            for (String other : others) {
+                restart.barrier().restrict(other, TrafficControl.Access.PEERS);
+            }
+            restart.drain().begin(all -> ClientMove.gathering(leader.get(), all));
+            restart.drain().finish();
+            transfer.makeWhileWritesWait();
+        } finally {
+            for (String other : others) {
+                restart.barrier().open(other);
+            }
         }
     }
 

@@ -99,6 +99,16 @@ final class RestartPlan {
         addIf(facts.has(CONFIGS), CatchUp.NOTE_CONFIGS);
         addIf(careful && isMember, LeaderTransfer.OFF_MEMBER);
         addIf(careful && clientsWillChangeToGrpcWrites(), LeaderTransfer.BEFORE_CLIENTS);
+        addIf(
+                !goesBack()
+                        && facts.cluster()
+                                .where(
+                                        node ->
+                                                !node.runsRelease(
+                                                        NacosReleases
+                                                                ::takesPersistentWritesOverGrpc))
+                                .isEmpty(),
+                LeaderTransfer.WITH_CLIENTS);
         add(goesBack() ? ConnectionDrain.TRY_MOVE_CLIENTS : ConnectionDrain.MOVE_CLIENTS);
         add(SettingsHold.LOWER_THRESHOLD);
         addIf(careful && isMember, LeaderTransfer.AWAIT_LOOKUP);

@@ -114,8 +114,14 @@ public final class RestartStep {
 
     /** Returns false if no node is left. */
     private boolean chooseNode() throws IOException, StepFailedException, InterruptedException {
-        List<String> done =
-                job.progress().done().stream().map(JobProgress.StepResult::node).toList();
+        List<String> done = new ArrayList<>();
+        for (JobProgress.StepResult result : job.progress().done()) {
+            // any other step ends a round of restarts
+            if (result.node().isEmpty()) {
+                done.clear();
+            }
+            done.add(result.node());
+        }
         Predicate<NodeState> due =
                 purpose() == Purpose.RESTART
                         ? one -> !done.contains(one.address())

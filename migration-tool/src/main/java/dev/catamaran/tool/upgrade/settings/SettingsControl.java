@@ -1,6 +1,9 @@
 package dev.catamaran.tool.upgrade.settings;
 
 import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 
 /** A platform's means to change the settings of a running Nacos server. */
 public interface SettingsControl {
@@ -17,6 +20,7 @@ public interface SettingsControl {
         UNCONFIRMED("logs/nacos.log shows no reload"),
         NOT_RUNNING("no Nacos runs in the home"),
         SET_BY_OPERATOR("you have set that key yourself"),
+        OVERRIDDEN("an option or a variable of the server overrides conf/application.properties"),
         NOT_WRITABLE(
                 "conf/application.properties is no plain file that the server's user owns and can"
                         + " write"),
@@ -25,7 +29,7 @@ public interface SettingsControl {
         RELOAD_REFUSED("the server does not reload its configs when its own machine asks"),
         UNSUPPORTED("that needs a built-in platform, and the program flock beside the server");
 
-        final String reason;
+        public final String reason;
 
         Result(String reason) {
             this.reason = reason;
@@ -54,6 +58,35 @@ public interface SettingsControl {
     default Result switchConfigReloader(String address, String contextPath, boolean on)
             throws IOException, InterruptedException {
         return Result.UNSUPPORTED;
+    }
+
+    /**
+     * Writes entries to a running server's application.properties, where they stay. Their values
+     * appear in no argument list.
+     */
+    default Result edit(String address, Map<String, String> entries)
+            throws IOException, InterruptedException {
+        return Result.UNSUPPORTED;
+    }
+
+    /** Whether {@link #edit} would take effect for these keys. It changes nothing. */
+    default Result probeEdit(String address, List<String> keys)
+            throws IOException, InterruptedException {
+        return Result.UNSUPPORTED;
+    }
+
+    /**
+     * Disables authentication in the process of a server whose setting is a {@link
+     * SecuritySettings#reference}. The node enables it again after the lease; zero does so now.
+     */
+    default Result pauseAuthentication(String address, Duration lease)
+            throws IOException, InterruptedException {
+        return Result.UNSUPPORTED;
+    }
+
+    default boolean isAuthenticationPaused(String address)
+            throws IOException, InterruptedException {
+        return false;
     }
 
     /** Marks a server's upgraded data, so that an old release fails at its start there. */

@@ -1,11 +1,14 @@
 package dev.catamaran.tool.upgrade.traffic;
 
 import dev.catamaran.tool.upgrade.platform.Resources;
+import dev.catamaran.tool.upgrade.settings.SecuritySettings;
 import dev.catamaran.tool.upgrade.settings.SettingsControl;
 import dev.catamaran.tool.upgrade.settings.TemporarySetting;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -17,7 +20,10 @@ public abstract class ScriptedSettings implements SettingsControl {
     public static final String SCRIPT =
             Resources.text("settings/change-live.sh")
                     + Resources.text("settings/reload-configs.sh")
-                    + Resources.text("settings/block-old-releases.sh");
+                    + Resources.text("settings/block-old-releases.sh")
+                    + Resources.text("settings/edit-settings.sh");
+
+    private static final String PAUSE_KEY = SecuritySettings.liveKey(SecuritySettings.ENABLED);
 
     private static final Pattern RESULT = Pattern.compile("(?m)^result=([A-Z_]+)$");
 
@@ -29,18 +35,21 @@ public abstract class ScriptedSettings implements SettingsControl {
     public static SettingsControl inContainers(Containers containers) {
         return new ScriptedSettings() {
             @Override
-            protected String run(String address, List<String> arguments)
+            protected String run(String address, List<String> arguments, String input)
                     throws IOException, InterruptedException {
-                String call = "{ cd /home/nacos && in_container %s; } </dev/null\n";
+                String call = "printf %%s %s | { cd /home/nacos && in_container %s; }\n";
                 return containers
                         .shell(address)
-                        .run("set -eu\n" + SCRIPT + call.formatted(Bash.line(arguments)));
+                        .run(
+                                "set -eu\n"
+                                        + SCRIPT
+                                        + call.formatted(Bash.quoted(input), Bash.line(arguments)));
             }
         };
     }
 
     /** Runs one function of the scripts beside a server. The first argument is its name. */
-    protected abstract String run(String address, List<String> arguments)
+    protected abstract String run(String address, List<String> arguments, String input)
             throws IOException, InterruptedException;
 
     @Override
@@ -87,9 +96,46 @@ public abstract class ScriptedSettings implements SettingsControl {
         }
     }
 
+    @Override
+    public Result edit(String address, Map<String, String> entries)
+            throws IOException, InterruptedException {
+        StringBuilder lines = new StringBuilder();
+        entries.forEach((key, value) -> lines.append(key + "=" + value + "\n"));
+        return resultOf(run(address, List.of("edit_settings"), lines + "#end\n"));
+    }
+
+    @Override
+    public Result probeEdit(String address, List<String> keys)
+            throws IOException, InterruptedException {
+        return call(
+                address,
+                Stream.concat(Stream.of("probe_edit"), keys.stream()).toArray(String[]::new));
+    }
+
+    @Override
+    public Result pauseAuthentication(String address, Duration lease)
+            throws IOException, InterruptedException {
+        return call(
+                address,
+                "change_live",
+                PAUSE_KEY,
+                Boolean.toString(lease.isZero()),
+                Long.toString(lease.toSeconds()),
+                "true");
+    }
+
+    @Override
+    public boolean isAuthenticationPaused(String address) throws IOException, InterruptedException {
+        return call(address, "find_temporary", PAUSE_KEY) == Result.RELOADED;
+    }
+
     private Result call(String address, String... arguments)
             throws IOException, InterruptedException {
-        Matcher result = RESULT.matcher(run(address, List.of(arguments)));
+        return resultOf(run(address, List.of(arguments), ""));
+    }
+
+    private static Result resultOf(String output) throws IOException {
+        Matcher result = RESULT.matcher(output);
         try {
             return Result.valueOf(result.find() ? result.group(1) : "");
         } catch (IllegalArgumentException e) {

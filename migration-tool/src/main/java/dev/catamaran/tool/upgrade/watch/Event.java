@@ -21,6 +21,8 @@ public record Event(
         EXPOSURE,
         /** Any other note of the check. */
         NOTE,
+        /** Something that the operator must do after the job. */
+        TO_DO,
 
         SAMPLE,
         IMPACT,

@@ -3,6 +3,7 @@
 #
 # Output, separated by tabs:
 #   call METHOD PATH QUERY STATUS AGENT TIME ADDRESSES COUNT
+#   tokenless ADDRESS AGENT
 #   end  LINES-UNDERSTOOD LINES-WITH-AN-AGENT
 BEGIN {
     OFS = "\t"
@@ -28,6 +29,17 @@ function userAgent(text) {
     if (index(text, "Hutool")) return "Hutool"
     if (!match(text, /[ "](Catamaran|Nacos-[A-Za-z#+-]+(:v?[0-9.]+)?|[A-Za-z][A-Za-z_-]*\/v?[0-9][0-9.]*)/)) return ""
     return substr(found(1, text), 2, 60)
+}
+
+function addressIn(text,    one) {
+    one = found(match(text, /[ "]([0-9]+\.[0-9]+\.[0-9]+\.[0-9]+|[0-9a-f]*:[0-9a-f]*:[0-9a-f]*:[0-9a-f:]+)/), text)
+    return one == "" ? "unknown" : substr(one, 2, 45)
+}
+
+# Whether a protected route was called without credentials in its URL. An SDK has them in the body.
+function isTokenless(url) {
+    return (agent !~ /^Nacos-/ || agent ~ /^Nacos-Server/) && !index(url, "accessToken=") && !index(url, "username=") &&
+        url ~ /\/v[123]\/((client\/|admin\/)?(cs\/configs?|ns\/(instance|service)(\/list)?)|auth\/[a-z]+)($|\?)/ && !index(url, "/login")
 }
 
 function isPeerRoute(path) {
@@ -97,7 +109,12 @@ match($0, /(GET|HEAD|OPTIONS|POST|PUT|PATCH|DELETE) \//) {
     if (agent != "") withAgent++
     # Some monitors call themselves Mozilla, but the console never asks a health route.
     if (agent ~ /^Mozilla/ && !index(request[2], "/console/health/")) next
-    if (agent ~ /^(Catamaran|Nacos-Server)/ || index(request[2], "CATAMARAN_UPGRADE")) next
+    if (agent ~ /^Catamaran/ || index(request[2], "CATAMARAN_UPGRADE")) next
+    if (status == 200 && isTokenless(request[2])) {
+        address = addressIn(before)
+        if (!((address OFS agent) in tokenless) && tokenlessCallers++ < 100) tokenless[address OFS agent] = 1
+    }
+    if (agent ~ /^Nacos-Server/) next
 
     method = request[1]
     path = substr(request[2], 1, match(request[2] "?", /[?;&=%]/) - 1)
@@ -107,8 +124,7 @@ match($0, /(GET|HEAD|OPTIONS|POST|PUT|PATCH|DELETE) \//) {
     slash = path != "/" && sub(/\/$/, "", path)
     # A caller can rely on the error for an absent config, service or instance.
     if (status >= 400 && !(status ~ /^(400|404|500)$/ && path ~ /\/(cs\/configs?|ns\/(service|instance))$/)) next
-    address = found(match(before, /[ "]([0-9]+\.[0-9]+\.[0-9]+\.[0-9]+|[0-9a-f]*:[0-9a-f]*:[0-9a-f]*:[0-9a-f:]+)/), before)
-    address = address == "" ? "unknown" : substr(address, 2, 45)
+    address = addressIn(before)
     if (isPeerRoute(path) || isProbe() || path ~ /^\/catamaran\//) next
     # Catamaran's timers on the nodes send no user agent.
     if (agent == "" && request[3] ~ /^HTTP\/1\.0/ && method != "GET" && path ~ /\/switches$|\/configs?$/) next
@@ -121,6 +137,7 @@ match($0, /(GET|HEAD|OPTIONS|POST|PUT|PATCH|DELETE) \//) {
 }
 
 END {
+    for (call in tokenless) print "tokenless", call
     for (call in latest) {
         split(call, fields, OFS)
         time = found(match(latest[call], /[0-9][0-9]\/[A-Z][a-z][a-z]\/[0-9:]+ [-+][0-9]+/), latest[call])

@@ -93,7 +93,7 @@ remove_temporary_line() {
 in_container() {
     local process pid=0
     # a mounted file is the operator's, other servers may share it, and Nacos may not notice a change
-    if [ "$1" = change_live ] && grep -qE " $PWD(/conf(/application\.properties)?)? " /proc/self/mountinfo; then
+    if [[ $1 = change_live || $1 = probe_edit ]] && grep -qE " $PWD(/conf(/application\.properties)?)? " /proc/self/mountinfo; then
         echo result=MOUNTED
         return
     fi

@@ -60,6 +60,21 @@ class AccessLogTest {
         return AccessLog.read(List.of("a:1"), node -> output, NOW::toEpochMilli, line -> {});
     }
 
+    @Test
+    void namesTheCallersThatWereServedWithoutAToken() throws Exception {
+        read(
+                false,
+                line(READ + "a", 200, " curl/8.1 -"),
+                line(READ + "b", 200, " Nacos-Server -"),
+                line(READ + "c&accessToken=t", 200, " Wget/1.21 -"),
+                line(READ + "d", 403, " python-requests/2.31 -"),
+                line(READ + "e", 200, " Nacos-Java-Client:v1.4.1 -"),
+                line("GET /nacos/v1/console/health/readiness", 200, " kube-probe/1.30 -"));
+
+        assertThat(AccessLog.callersWithoutToken(output))
+                .containsExactlyInAnyOrder("127.0.0.5 (curl/8.1)", "127.0.0.5 (Nacos-Server)");
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void keepsOnlyTheRecentCallsOfApplications(boolean busyBox) throws Exception {

@@ -2,6 +2,7 @@ package dev.catamaran.tool.upgrade.hosts;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.catamaran.tool.upgrade.process.CommandProcess;
@@ -9,6 +10,7 @@ import dev.catamaran.tool.upgrade.traffic.ScriptedSettings;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermission;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -137,6 +139,35 @@ class LiveSettingsScriptTest {
         assertThat(Files.readString(file, ISO_8859_1)).isEqualTo(OWN);
         assertThat(Files.getLastModifiedTime(file).toMillis() / 1000)
                 .isEqualTo(MODIFIED.toMillis() / 1000);
+    }
+
+    @Test
+    void anEditReplacesItsKeysAndKeepsTheRestOfTheFile() throws Exception {
+        write("a.b = old\r\naxb=1\n" + OWN);
+        Files.writeString(home.resolve("entries"), "a.b=n&w/+\n#end\n");
+
+        assertThat(run("beside-server edit_settings <entries")).isEqualTo("RELOADED");
+
+        assertFileIs("axb=1\n" + OWN + "\n\na.b=n&w/+\n");
+        assertThat(Files.getPosixFilePermissions(file))
+                .doesNotContain(PosixFilePermission.OTHERS_READ);
+    }
+
+    @Test
+    void anEditThatIsCutOffChangesNothing() throws Exception {
+        Files.writeString(home.resolve("entries"), "a.b=half");
+
+        assertThatThrownBy(() -> run("beside-server edit_settings <entries"))
+                .hasMessageContaining("cut off");
+
+        assertFileIs(OWN);
+    }
+
+    @Test
+    void anOptionOrAVariableWouldOverrideAnEdit() throws Exception {
+        assertThat(run("beside-server probe_edit own a.b")).isEqualTo("POSSIBLE");
+        assertThat(run("beside-server probe_edit own option")).isEqualTo("OVERRIDDEN");
+        assertThat(run("beside-server probe_edit a.variable")).isEqualTo("OVERRIDDEN");
     }
 
     @Test

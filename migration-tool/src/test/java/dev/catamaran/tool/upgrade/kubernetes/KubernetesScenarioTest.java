@@ -25,9 +25,9 @@ import tools.jackson.databind.node.ObjectNode;
 
 class KubernetesScenarioTest extends ScenarioContract {
 
-    private static final Consumer<FakeKubernetes> UNCHANGED = api -> {};
+    /** Null for the cluster as it is installed. */
+    private Consumer<FakeKubernetes> change;
 
-    private Consumer<FakeKubernetes> change = UNCHANGED;
     private boolean handsOver;
     private KubernetesSetup setup;
 
@@ -38,9 +38,9 @@ class KubernetesScenarioTest extends ScenarioContract {
 
     @Override
     protected Setup create(ScenarioRun run) throws Exception {
-        setup = new KubernetesSetup(run, change);
+        setup = new KubernetesSetup(run, change == null ? api -> {} : change);
         // as in a file that init writes now; the tests of a changed cluster have an earlier one
-        setup.handsOver = change == UNCHANGED || handsOver;
+        setup.handsOver = change == null || handsOver;
         return setup;
     }
 
@@ -325,7 +325,7 @@ class KubernetesScenarioTest extends ScenarioContract {
                 api -> {
                     api.filterAnswersNone = Set.of(action);
                     Fixtures.server(api.objects.get("statefulsets/nacos"))
-                            .<ObjectNode>without("startupProbe")
+                            .without("startupProbe")
                             .withObject("/livenessProbe/tcpSocket")
                             .put("port", "http");
                 },

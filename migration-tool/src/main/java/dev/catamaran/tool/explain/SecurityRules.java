@@ -1,0 +1,75 @@
+package dev.catamaran.tool.explain;
+
+import dev.catamaran.tool.explain.Finding.Severity;
+import dev.catamaran.tool.live.ServerAddress;
+import dev.catamaran.tool.live.nacos.ClusterAccess;
+import dev.catamaran.tool.security.SecurityProbe;
+import dev.catamaran.tool.security.SecurityState;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Names the known security holes that the Nacos servers have open, as an upgrade's summary does.
+ */
+final class SecurityRules {
+    private SecurityRules() {}
+
+    /** They are notes, so that a hole which an operator tolerates fails no health check. */
+    static List<Finding> findings(List<LiveNode> nodes, String scheme, ClusterAccess access) {
+        Map<String, SecurityState> states = new TreeMap<>();
+        for (LiveNode node :
+                nodes.stream()
+                        .filter(one -> one.trouble().isEmpty() && one.reasons().isEmpty())
+                        .toList()) {
+            try {
+                ServerAddress address =
+                        new ServerAddress(scheme + "://" + node.address(), access.context());
+                states.put(node.address(), SecurityProbe.read(address, access.token()));
+            } catch (IOException notReady) {
+                // the other rules report a server that does not serve
+            }
+        }
+        SecurityState any = SecurityState.ofAny(states.values());
+        List<Finding> found = new ArrayList<>();
+        any.advisories()
+                .forEach(
+                        one ->
+                                found.add(
+                                        hole(
+                                                one.title(),
+                                                "Nacos "
+                                                        + any.release()
+                                                        + " has it in this configuration",
+                                                List.of(one.source()),
+                                                one.remedy())));
+        any.exposures()
+                .forEach(
+                        one ->
+                                found.add(
+                                        hole(
+                                                one.title(),
+                                                "a harmless request has shown it",
+                                                states.entrySet().stream()
+                                                        .filter(state -> state.getValue().has(one))
+                                                        .map(Map.Entry::getKey)
+                                                        .toList(),
+                                                one.remedy())));
+        return found;
+    }
+
+    private static Finding hole(String title, String why, List<String> evidence, String remedy) {
+        return new Finding(
+                "security-hole",
+                Severity.NOTE,
+                0,
+                "",
+                "now",
+                "still open: " + title,
+                why,
+                evidence,
+                List.of(remedy));
+    }
+}

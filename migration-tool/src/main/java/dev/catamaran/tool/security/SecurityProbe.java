@@ -1,0 +1,196 @@
+package dev.catamaran.tool.security;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.catamaran.registry.settings.DerivedIdentity;
+import dev.catamaran.tool.live.Credentials;
+import dev.catamaran.tool.live.ServerAddress;
+import dev.catamaran.tool.live.nacos.ClusterApi;
+import dev.catamaran.tool.live.nacos.LiveServer;
+import dev.catamaran.tool.live.nacos.ServedConfig;
+import dev.catamaran.tool.live.nacos.ServerApi;
+import dev.catamaran.tool.live.nacos.ServerCall;
+import dev.catamaran.tool.live.nacos.ServerKind;
+import dev.catamaran.tool.live.nacos.ServerReply;
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Finds a server's exposures by trying them. Each try reads a config that does not exist, or the
+ * server's own description, and changes nothing.
+ */
+public final class SecurityProbe {
+
+    /** The actuator routes that show neither settings nor the heap. */
+    public static final Set<String> MONITORING_ROUTES =
+            Set.of("health", "info", "prometheus", "metrics");
+
+    /** The server identities in Nacos's archives, images and manual, as KEY=VALUE. */
+    public static final Set<String> PUBLISHED_IDENTITIES =
+            Set.of("serverIdentity=security", "example=example", "nacos=nacos", "2222=2xxx");
+
+    private static final String STOCK_SECRET = "SecretKey" + "0123456789".repeat(6);
+
+    /**
+     * The stock secret as Base64, whose last character Nacos drops, and as text; and the manual's.
+     */
+    private static final List<byte[]> PUBLISHED_KEYS =
+            List.of(
+                    Base64.getDecoder().decode(STOCK_SECRET.substring(0, 68)),
+                    STOCK_SECRET.getBytes(UTF_8),
+                    "ThisIsMyCustomSecretKey012345678".getBytes(UTF_8));
+
+    private static final Duration PATIENCE = Duration.ofSeconds(4);
+    private static final String STOCK_USER = "nacos";
+
+    private final LiveServer anonymous;
+
+    private SecurityProbe(LiveServer anonymous) {
+        this.anonymous = anonymous;
+    }
+
+    /** The token is an administrator's, or empty. Without one, the user nacos must exist. */
+    public static SecurityState read(ServerAddress address, String token) throws IOException {
+        try (LiveServer anonymous = new LiveServer(address, Credentials.NONE, PATIENCE)) {
+            return new SecurityProbe(anonymous).read(token);
+        }
+    }
+
+    private SecurityState read(String token) throws IOException {
+        ServerApi.State state = new ServerApi(anonymous::probe).state();
+        ServerKind kind =
+                state.version().matches("[12]\\..*")
+                        ? ServerKind.ANY_WITH_V1
+                        : ServerKind.ANY_WITH_V3;
+        if (state.version().isEmpty()) {
+            state = new ServerApi(anonymous::probe, kind).state();
+        }
+        if (state.version().isEmpty()) {
+            throw new IOException("the server does not tell its release");
+        }
+        Set<Exposure> found = new TreeSet<>();
+        Optional<Supplier<ServerCall>> guarded =
+                Optional.of(new ServedConfig("CATAMARAN_UPGRADE", "absent", kind)::reading);
+        if (admits(guarded.get().get())) {
+            found.add(Exposure.NO_AUTHENTICATION);
+            // Nacos 3.x protects its admin API by a switch of its own
+            guarded = Optional.<Supplier<ServerCall>>of(ClusterApi::selfOn3x);
+            if (!kind.isV3() || admits(ClusterApi.selfOn3x())) {
+                guarded = Optional.empty();
+            }
+        }
+        if (guarded.isPresent()) {
+            tryCredentials(guarded.get(), subject(token), found);
+        } else if (PUBLISHED_KEYS.stream().anyMatch(key -> isSigned(token, key))) {
+            found.add(Exposure.TOKEN_SECRET);
+        }
+        if (takesDefaultPassword()) {
+            found.add(Exposure.DEFAULT_PASSWORD);
+        }
+        Set<String> routes = new TreeSet<>(new ServerApi(anonymous::probe).actuatorRoutes());
+        if (routes.retainAll(MONITORING_ROUTES)) {
+            found.add(Exposure.ACTUATOR);
+        }
+        return new SecurityState(state.version(), !state.standalone(), found, routes);
+    }
+
+    private void tryCredentials(Supplier<ServerCall> call, String user, Set<Exposure> found)
+            throws IOException {
+        List<String> identities = new ArrayList<>(PUBLISHED_IDENTITIES);
+        for (byte[] key : PUBLISHED_KEYS) {
+            identities.add(DerivedIdentity.KEY + "=" + DerivedIdentity.value(key));
+            if (admits(call.get().header("Authorization", "Bearer " + sign(user, key)))) {
+                found.add(Exposure.TOKEN_SECRET);
+            }
+        }
+        for (String identity : identities) {
+            String[] header = identity.split("=", 2);
+            if (admits(call.get().header(header[0], header[1]))) {
+                found.add(Exposure.SERVER_IDENTITY);
+            }
+        }
+        if (admits(call.get().header("User-Agent", "Nacos-Server"))) {
+            found.add(Exposure.USER_AGENT);
+        }
+    }
+
+    private boolean takesDefaultPassword() {
+        try (LiveServer stock =
+                new LiveServer(
+                        anonymous.address(), new Credentials(STOCK_USER, "nacos"), PATIENCE)) {
+            return !stock.token().isEmpty();
+        } catch (IOException refused) {
+            // some releases answer a wrong password with an internal error
+            return false;
+        }
+    }
+
+    /** Some releases answer 500 where others refuse. A server that is not ready tells nothing. */
+    private boolean admits(ServerCall call) throws IOException {
+        ServerReply reply = anonymous.probe(call);
+        if (reply.status() == 429 || reply.status() > 500) {
+            throw reply.unexpected();
+        }
+        return reply.isOk() || reply.status() == 404;
+    }
+
+    private static String subject(String token) {
+        String[] parts = token.split("\\.", -1);
+        try {
+            return parts.length == 3
+                    ? JsonMapper.shared()
+                            .readTree(Base64.getUrlDecoder().decode(parts[1]))
+                            .path("sub")
+                            .asString(STOCK_USER)
+                    : STOCK_USER;
+        } catch (IllegalArgumentException | JacksonException ofAnotherPlugin) {
+            return STOCK_USER;
+        }
+    }
+
+    /** A token that lasts ten minutes, which also covers a difference between the clocks. */
+    private static String sign(String user, byte[] key) {
+        Map<String, ?> claims = Map.of("sub", user, "exp", Instant.now().getEpochSecond() + 600);
+        String content =
+                encode("{\"alg\":\"HS256\"}".getBytes(UTF_8))
+                        + "."
+                        + encode(JsonMapper.shared().writeValueAsBytes(claims));
+        return content + "." + signature("HmacSHA256", key, content);
+    }
+
+    private static boolean isSigned(String token, byte[] key) {
+        String content = token.substring(0, Math.max(0, token.lastIndexOf('.')));
+        return List.of("HmacSHA256", "HmacSHA384", "HmacSHA512").stream()
+                .anyMatch(
+                        algorithm ->
+                                token.equals(content + "." + signature(algorithm, key, content)));
+    }
+
+    private static String signature(String algorithm, byte[] key, String content) {
+        try {
+            Mac mac = Mac.getInstance(algorithm);
+            mac.init(new SecretKeySpec(key, algorithm));
+            return encode(mac.doFinal(content.getBytes(UTF_8)));
+        } catch (GeneralSecurityException impossible) {
+            throw new AssertionError("every JVM has " + algorithm, impossible);
+        }
+    }
+
+    private static String encode(byte[] bytes) {
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
+    }
+}

@@ -1,0 +1,193 @@
+package dev.catamaran.tool.upgrade;
+
+import static dev.catamaran.tool.upgrade.SimulatedSecurity.PUBLISHED;
+import static dev.catamaran.tool.upgrade.settings.SecuritySettings.ACTUATOR;
+import static dev.catamaran.tool.upgrade.settings.SecuritySettings.ENABLED;
+import static dev.catamaran.tool.upgrade.settings.SecuritySettings.IDENTITY;
+import static dev.catamaran.tool.upgrade.settings.SecuritySettings.TOKEN_LIFETIME;
+import static dev.catamaran.tool.upgrade.settings.SecuritySettings.TOKEN_SECRET;
+import static dev.catamaran.tool.upgrade.settings.SecuritySettings.TRUSTED_AGENT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.catamaran.tool.upgrade.driver.Driver.Outcome;
+import dev.catamaran.tool.upgrade.driver.Driver.Result;
+import dev.catamaran.tool.upgrade.plan.Step;
+import dev.catamaran.tool.upgrade.settings.SettingsControl;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class SecureTest {
+    private static final Map<String, String> STOCK =
+            Map.of(TOKEN_SECRET, PUBLISHED, IDENTITY, PUBLISHED, TRUSTED_AGENT, "true");
+
+    private static Simulation cluster(boolean inContainers, Map<String, String> unsafe) {
+        return install(SwapTest.cluster(1, "2.5.1", "2.5.1"), inContainers, unsafe);
+    }
+
+    private static Simulation install(
+            Simulation run, boolean inContainers, Map<String, String> unsafe) {
+        run.cluster.dropsCalls = false;
+        run.cluster.security.inContainers = inContainers;
+        run.cluster.security.install(unsafe);
+        return run;
+    }
+
+    private static List<String> steps(Result result) {
+        assertThat(result.outcome()).as(result.message()).isEqualTo(Outcome.SECURED);
+        return result.progress().steps().stream().map(Step::name).toList();
+    }
+
+    private static void assertSecured(SimulatedCluster cluster, String when) {
+        cluster.advance(700_000);
+        for (SimulatedCluster.Machine machine : cluster.machines) {
+            assertThat(cluster.security(machine.address).exposures()).as(when).isEmpty();
+            cluster.security.restart(machine.address);
+            assertThat(cluster.security(machine.address).exposures())
+                    .as("%s, after a reboot", when)
+                    .isEmpty();
+            assertThat(cluster.security.value(machine.address, TOKEN_LIFETIME))
+                    .as(when)
+                    .isEqualTo("600");
+        }
+        assertThat(
+                        cluster.machines.stream()
+                                .map(one -> cluster.security.value(one.address, IDENTITY))
+                                .distinct())
+                .as(when)
+                .hasSize(1);
+        assertThat(cluster.security.refusedCalls).as("%s: refused calls", when).isZero();
+    }
+
+    @Test
+    void hostsNeedNoRestart() {
+        Simulation run = cluster(false, STOCK);
+
+        assertThat(steps(run.secure()))
+                .containsExactly(
+                        "preflight",
+                        "secure-settings",
+                        "await-tokens",
+                        "change-secrets",
+                        "verify-security");
+        assertSecured(run.cluster, "at the end");
+        assertThat(run.cluster.security.openMs).isBetween(90_000L, 105_000L);
+        assertThat(run.cluster.violations).isEmpty();
+        assertThat(run.secure().message()).isEqualTo("nothing to secure");
+    }
+
+    @Test
+    void containersRestartBeforeAndAfterTheChange() {
+        Simulation run = cluster(true, STOCK);
+
+        assertThat(steps(run.secure()))
+                .containsSubsequence("restart-3", "change-secrets", "restart-4", "restart-6");
+        assertSecured(run.cluster, "at the end");
+        assertThat(run.cluster.violations).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false", "true"})
+    void aSingleServerIsSecuredToo(boolean inContainers) {
+        Simulation run = SwapTest.single(1);
+        assertThat(run.upgrade().outcome()).isEqualTo(Outcome.UPGRADED);
+        install(run, inContainers, STOCK);
+
+        assertThat(steps(run.secure())).doesNotContain("rebalance");
+        assertSecured(run.cluster, "at the end");
+    }
+
+    @Test
+    void authenticationStaysEnabledUnlessTheTokenSecretIsPublished() {
+        Simulation run = cluster(false, Map.of(IDENTITY, PUBLISHED, ACTUATOR, "*"));
+
+        assertThat(steps(run.secure()))
+                .contains("restart-3", "change-secrets")
+                .doesNotContain("await-tokens");
+        assertSecured(run.cluster, "at the end");
+        assertThat(run.cluster.security.openMs).isZero();
+        assertThat(run.cluster.security.value(run.cluster.machines.get(0).address, ACTUATOR))
+                .isEqualTo("prometheus");
+    }
+
+    @Test
+    void disabledAuthenticationStaysDisabled() {
+        Simulation run = cluster(false, Map.of(TOKEN_SECRET, PUBLISHED, ENABLED, "false"));
+
+        assertThat(steps(run.secure())).doesNotContain("await-tokens");
+        assertThat(run.cluster.security.value(run.cluster.machines.get(0).address, ENABLED))
+                .isEqualTo("false");
+    }
+
+    @Test
+    void aPauseCountsAsWaiting() {
+        Simulation run = cluster(false, STOCK);
+        run.until = Optional.of("secure-settings");
+        assertThat(run.secure().outcome()).isEqualTo(Outcome.PAUSED);
+        assertThat(run.restart().message()).contains("catamaran upgrade secure");
+        run.cluster.advance(600_000);
+        run.until = Optional.empty();
+        long resumedMs = run.cluster.nowMs();
+
+        steps(run.secure());
+
+        assertThat(run.cluster.nowMs() - resumedMs).isLessThan(200_000);
+        assertSecured(run.cluster, "at the end");
+    }
+
+    @Test
+    void refusesSettingsThatTheFileCannotChange() {
+        Simulation run = cluster(false, STOCK);
+        run.cluster.settings.result = SettingsControl.Result.OVERRIDDEN;
+
+        assertThat(run.secure().message()).contains("settings-fixed", TOKEN_SECRET);
+    }
+
+    @Test
+    void theCheckRefusesATargetWithACriticalHole() {
+        Simulation run =
+                install(SwapTest.cluster(1, "2.5.1", "3.1.1"), false, Map.of(ENABLED, "false"));
+
+        assertThat(run.upgrade().message()).contains("critical-hole", "--accept QVD-2026-59388");
+        run.accepted = Set.of("open-admin-api");
+        assertThat(run.upgrade().outcome()).isEqualTo(Outcome.UPGRADED);
+    }
+
+    /** The next run has no journal, and comes at once or when every lease has ended. */
+    @ParameterizedTest
+    @CsvSource({"false, 12000", "false, 600000", "true, 12000", "true, 600000"})
+    void anotherDriverFinishesAfterAKillAtAnyPoint(boolean inContainers, long delayMs) {
+        // most points in containers belong to restarts, whose own tests try them all
+        for (int point = 0; ; point += inContainers ? 7 : 1) {
+            Simulation first = cluster(inContainers, STOCK);
+            if (!first.isKilledAt(point, first::secure)) {
+                assertThat(point).isGreaterThan(15);
+                return;
+            }
+            first.cluster.advance(delayMs);
+            if (delayMs > 120_000) {
+                assertThat(first.cluster.machines)
+                        .allMatch(
+                                one ->
+                                        first.cluster
+                                                .security
+                                                .value(one.address, ENABLED)
+                                                .equals("true"));
+            }
+            Simulation second = new Simulation(first.cluster, "other");
+            second.takeOver = true;
+            Result result = second.secure();
+
+            if (!result.message().equals("nothing to secure")) {
+                assertThat(result.outcome())
+                        .as("point %d: %s", point, result.message())
+                        .isEqualTo(Outcome.SECURED);
+            }
+            assertSecured(first.cluster, "point " + point);
+        }
+    }
+}

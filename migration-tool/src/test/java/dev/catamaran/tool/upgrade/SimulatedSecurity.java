@@ -1,0 +1,224 @@
+package dev.catamaran.tool.upgrade;
+
+import static dev.catamaran.tool.upgrade.settings.SecuritySettings.ACTUATOR;
+import static dev.catamaran.tool.upgrade.settings.SecuritySettings.ENABLED;
+import static dev.catamaran.tool.upgrade.settings.SecuritySettings.IDENTITY;
+import static dev.catamaran.tool.upgrade.settings.SecuritySettings.TOKEN_LIFETIME;
+import static dev.catamaran.tool.upgrade.settings.SecuritySettings.TOKEN_SECRET;
+import static dev.catamaran.tool.upgrade.settings.SecuritySettings.TRUSTED_AGENT;
+
+import dev.catamaran.tool.security.Exposure;
+import dev.catamaran.tool.security.SecurityState;
+import dev.catamaran.tool.upgrade.settings.SecuritySettings;
+import dev.catamaran.tool.upgrade.settings.StoredVariables;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * The security settings of a {@link SimulatedCluster}, and applications that log in as Java SDKs
+ * do.
+ */
+final class SimulatedSecurity implements StoredVariables {
+    static final String PUBLISHED = "published";
+
+    private static final String JSON = "SPRING_APPLICATION_JSON";
+    private static final Pattern INNERMOST = Pattern.compile("\\$\\{([^:{}]+)(?::([^{}]*))?}");
+    private static final long LOOK_MS = 5_000;
+
+    private static final class Server {
+        final Map<String, String> file = new HashMap<>();
+        Map<String, String> variables = Map.of();
+        long pausedUntilMs;
+        boolean showsHeap;
+    }
+
+    private static final class Application {
+        String secret = "";
+        long renewAtMs;
+        long expiresAtMs;
+    }
+
+    private final SimulatedCluster cluster;
+    private final Map<String, Server> servers = new HashMap<>();
+    private final Map<String, String> stored = new HashMap<>();
+    private final List<Application> applications = new ArrayList<>();
+    private long lookedAtMs;
+
+    boolean inContainers;
+    long openMs;
+    int refusedCalls;
+
+    SimulatedSecurity(SimulatedCluster cluster) {
+        this.cluster = cluster;
+    }
+
+    /** Gives every server these settings in place of safe ones, and starts the applications. */
+    void install(Map<String, String> unsafe) {
+        Map<String, String> settings =
+                new HashMap<>(
+                        Map.of(
+                                ENABLED,
+                                "true",
+                                TOKEN_SECRET,
+                                "own",
+                                IDENTITY,
+                                "own",
+                                TOKEN_LIFETIME,
+                                "600",
+                                TRUSTED_AGENT,
+                                "false",
+                                ACTUATOR,
+                                "health"));
+        settings.putAll(unsafe);
+        if (inContainers) {
+            stored.put(JSON, JsonMapper.shared().writeValueAsString(settings));
+        }
+        for (SimulatedCluster.Machine machine : cluster.machines) {
+            servers.put(machine.address, new Server());
+            servers.get(machine.address).file.putAll(settings);
+            restart(machine.address);
+        }
+        lookedAtMs = cluster.nowMs();
+        for (int n = 0; n < 12; n++) {
+            Application application = new Application();
+            logIn(application, lookedAtMs - n * 45_000L);
+            applications.add(application);
+        }
+    }
+
+    void restart(String address) {
+        Server server = servers.get(address);
+        if (server != null) {
+            if (inContainers) {
+                server.file.clear();
+                server.variables = Map.copyOf(stored);
+            }
+            server.pausedUntilMs = 0;
+            server.showsHeap = value(address, ACTUATOR).equals("*");
+        }
+    }
+
+    String value(String address, String key) {
+        return value(servers.get(address), key, cluster.nowMs());
+    }
+
+    private String value(Server server, String key, long nowMs) {
+        String text =
+                inContainers
+                        ? JsonMapper.shared()
+                                .readTree(server.variables.get(JSON))
+                                .path(key)
+                                .asString()
+                        : server.file.get(key);
+        Map<String, String> known = new HashMap<>(server.file);
+        known.putAll(server.variables);
+        if (nowMs < server.pausedUntilMs) {
+            known.put(SecuritySettings.liveKey(ENABLED), "false");
+        }
+        for (Matcher found = INNERMOST.matcher(text);
+                found.find();
+                found = INNERMOST.matcher(text)) {
+            text = text.replace(found.group(), known.getOrDefault(found.group(1), found.group(2)));
+        }
+        return text;
+    }
+
+    private void logIn(Application application, long atMs) {
+        Server server =
+                servers.get(cluster.machines.get(applications.size() % servers.size()).address);
+        long lifetimeMs = Long.parseLong(value(server, TOKEN_LIFETIME, atMs)) * 1000;
+        application.secret = value(server, TOKEN_SECRET, atMs);
+        application.renewAtMs = atMs + lifetimeMs * 14 / 15;
+        application.expiresAtMs = atMs + lifetimeMs;
+    }
+
+    /** Lets the applications catch up with the clock. */
+    void run() {
+        for (;
+                !servers.isEmpty() && lookedAtMs + LOOK_MS <= cluster.nowMs();
+                lookedAtMs += LOOK_MS) {
+            long now = lookedAtMs + LOOK_MS;
+            List<Server> guarded =
+                    servers.values().stream()
+                            .filter(one -> value(one, ENABLED, now).equals("true"))
+                            .toList();
+            openMs += guarded.size() < servers.size() ? LOOK_MS : 0;
+            for (Application application : applications) {
+                if (guarded.stream()
+                        .anyMatch(
+                                one ->
+                                        now > application.expiresAtMs
+                                                || !value(one, TOKEN_SECRET, now)
+                                                        .equals(application.secret))) {
+                    refusedCalls++;
+                }
+                if (now >= application.renewAtMs) {
+                    logIn(application, now);
+                }
+            }
+        }
+    }
+
+    SecurityState state(String address, String release) {
+        Set<Exposure> open = new TreeSet<>();
+        if (servers.containsKey(address)) {
+            boolean guarded = value(address, ENABLED).equals("true");
+            Map.of(
+                            Exposure.NO_AUTHENTICATION,
+                            !guarded,
+                            Exposure.TOKEN_SECRET,
+                            value(address, TOKEN_SECRET).equals(PUBLISHED),
+                            Exposure.SERVER_IDENTITY,
+                            guarded && value(address, IDENTITY).equals(PUBLISHED),
+                            Exposure.USER_AGENT,
+                            guarded && value(address, TRUSTED_AGENT).equals("true"),
+                            Exposure.ACTUATOR,
+                            servers.get(address).showsHeap)
+                    .forEach(
+                            (exposure, isOpen) -> {
+                                if (isOpen) {
+                                    open.add(exposure);
+                                }
+                            });
+        }
+        return new SecurityState(release, cluster.machines.size() > 1, open, Set.of("prometheus"));
+    }
+
+    /**
+     * The driver changes all servers at once, so no time passes, and a kill comes before or after.
+     */
+    synchronized void edit(String address, Map<String, String> entries) {
+        servers.get(address).file.putAll(entries);
+    }
+
+    synchronized void pause(String address, Duration lease) {
+        servers.get(address).pausedUntilMs = cluster.nowMs() + lease.toMillis();
+    }
+
+    boolean isPaused(String address) {
+        return servers.containsKey(address) && cluster.nowMs() < servers.get(address).pausedUntilMs;
+    }
+
+    @Override
+    public void edit(Edit edit) throws IOException {
+        Map<String, String> changes = edit.changes(stored);
+        if (!changes.isEmpty()) {
+            stored.putAll(changes);
+            cluster.hook.accept("store variables");
+        }
+    }
+
+    @Override
+    public List<String> finish() {
+        return List.of();
+    }
+}
