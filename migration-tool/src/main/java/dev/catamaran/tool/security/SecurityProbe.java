@@ -142,7 +142,10 @@ public final class SecurityProbe {
     /** Some releases answer 500 where others refuse. A server that is not ready tells nothing. */
     private boolean admits(ServerCall call) throws IOException {
         ServerReply reply = anonymous.probe(call);
-        if (reply.status() == 429 || reply.status() > 500) {
+        // a proxy, or a server without the config module, answers 404 whoever asks
+        boolean lacksRoute =
+                reply.status() == 404 && !reply.text().contains("config data not exist");
+        if (lacksRoute || reply.status() == 429 || reply.status() > 500) {
             throw reply.unexpected();
         }
         return reply.isOk() || reply.status() == 404;

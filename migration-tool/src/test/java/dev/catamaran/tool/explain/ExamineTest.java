@@ -406,6 +406,21 @@ class ExamineTest {
     }
 
     @Test
+    void namesTheOpenSecurityHolesWithTheirRemedies() throws Exception {
+        try (FakeServer server = server("2.0.3")) {
+            server.with("/nacos/v1/cs/configs", "a value");
+            assertThat(
+                            Explain.examine(at(server), Optional.empty(), ClusterAccess.ANONYMOUS)
+                                    .text())
+                    .contains(
+                            "still open: raft-deserialization",
+                            "still open: disabled authentication",
+                            "nacos.core.auth.enabled=true")
+                    .doesNotContain("token secret");
+        }
+    }
+
+    @Test
     void seesWhoGetsInWithoutALogin() throws Exception {
         try (FakeServer server = server("2.0.3").shut("serverIdentity: security")) {
             assertThat(examined(server)).containsExactly("default-identity", "behind-a-login");

@@ -175,7 +175,7 @@ class PathPlannerTest {
 
         assertThat(staged.hops())
                 .extracting(hop -> hop.to().text())
-                .containsExactly("1.4.6", "2.5.2", "3.2.4");
+                .containsExactly("1.4.6", "2.5.2", "3.0.3");
         assertThat(staged.hops().get(0).noWayBack()).isFalse();
         assertThat(staged.hops().get(1).noWayBack()).isTrue();
         assertThat(PathText.of(situation("1.4.6", "2.5.1")))

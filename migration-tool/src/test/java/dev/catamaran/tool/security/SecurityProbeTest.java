@@ -31,7 +31,13 @@ class SecurityProbeTest {
                 call -> answer(call, 200, "{\"_links\":{\"self\":{}" + routes + "}}"));
         server.createContext(
                 "/nacos/v1/cs/configs",
-                call -> answer(call, admits.test(call.getRequestHeaders()) ? 404 : refusal, "no"));
+                call -> {
+                    boolean admitted = admits.test(call.getRequestHeaders());
+                    answer(
+                            call,
+                            admitted ? 404 : refusal,
+                            admitted ? "config data not exist" : "no");
+                });
         server.createContext("/", call -> answer(call, 403, "unknown user"));
         server.start();
         try {
@@ -87,6 +93,11 @@ class SecurityProbeTest {
     void anOpenServerProvesNothingAboutItsSecrets() throws IOException {
         assertThat(probe(headers -> true, 403, ",\"heapdump\":{}").exposures())
                 .containsExactly(Exposure.NO_AUTHENTICATION, Exposure.ACTUATOR);
+    }
+
+    @Test
+    void aMissingRouteIsNotTakenForDisabledAuthentication() {
+        assertThatThrownBy(() -> probe(headers -> false, 404, "")).isInstanceOf(IOException.class);
     }
 
     @Test

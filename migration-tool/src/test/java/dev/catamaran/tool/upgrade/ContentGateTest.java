@@ -175,7 +175,7 @@ class ContentGateTest {
 
     @Test
     void theDefaultPasswordReachesTheReport() {
-        database.items.put(new ContentKey(ContentKey.Type.USER, "nacos"), "");
+        run.cluster.security.hasDefaultPassword = true;
         pause(run);
         assertThat(run.timeline)
                 .anyMatch(

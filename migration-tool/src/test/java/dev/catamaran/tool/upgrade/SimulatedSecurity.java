@@ -54,6 +54,7 @@ final class SimulatedSecurity implements StoredVariables {
     private long lookedAtMs;
 
     boolean inContainers;
+    boolean hasDefaultPassword;
     long openMs;
     int refusedCalls;
 
@@ -189,6 +190,9 @@ final class SimulatedSecurity implements StoredVariables {
                                     open.add(exposure);
                                 }
                             });
+        }
+        if (hasDefaultPassword) {
+            open.add(Exposure.DEFAULT_PASSWORD);
         }
         return new SecurityState(release, cluster.machines.size() > 1, open, Set.of("prometheus"));
     }

@@ -73,6 +73,7 @@ abstract class ClusterRun {
     private final List<String> notes = new ArrayList<>();
     private final List<Observation> observations = new ArrayList<>();
     private long bytesRead;
+    private boolean edited;
     private int machines = 1;
     private Process applications;
     private ProcessArguments arguments;
@@ -629,6 +630,7 @@ abstract class ClusterRun {
 
     /** Runs {@code upgrade handover}, which must lose no write and fail no call. */
     void handOver() throws IOException {
+        addEdits();
         long from = System.currentTimeMillis();
         softly.assertThat(driver.expect(0, "upgrade", "handover", FILE).text())
                 .contains("manages the servers again");
@@ -706,7 +708,10 @@ abstract class ClusterRun {
 
     /** Adds an operator's weights and offline flags, which every roll is judged with. */
     void addEdits() throws IOException {
-        request(Workload.EDIT);
+        if (!edited) {
+            edited = true;
+            request(Workload.EDIT);
+        }
     }
 
     /** Prints a text, and adds it to {@code run.log}. */

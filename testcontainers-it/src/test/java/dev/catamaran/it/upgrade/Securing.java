@@ -41,6 +41,7 @@ final class Securing {
 
     /** The driver and its journal are lost once at each of these lines of its output. */
     void play(String... kills) throws IOException {
+        run.addEdits();
         findOldCredentials();
         run.softly
                 .assertThat(doctor())

@@ -38,9 +38,9 @@ edit_settings() {
         [ -z "$(tail -c 1 $file)" ] && ! tail -n 1 $file | grep -q '\\[[:space:]]*$' || printf '\n\n'
         printf %s "$entries"
     } >$next
+    dd if=/dev/null of=$next conv=notrunc,fsync status=none
     # The check takes a later time for a sign that the server has other secrets than its file.
     touch -r $file $next
-    sync $next 2>/dev/null || true
     mv $next $file
     echo result=RELOADED
 }
