@@ -63,6 +63,7 @@ public record Kubernetes(
     static Kubernetes read(YamlValue value, YamlValue listed, List<Node> nodes)
             throws InvalidFileException {
         Map<String, YamlValue> keys = value.map(KEYS);
+        YamlValue handover = keys.get("handover");
         boolean isDeployment = keys.containsKey("deployment");
         if (isDeployment && (keys.containsKey("statefulset") || nodes.size() > 1)) {
             throw value.wrong(
@@ -87,7 +88,7 @@ public record Kubernetes(
                                 "([A-Za-z0-9]([\\w.-]{0,61}[A-Za-z0-9])?)?"),
                         metadata(keys.get("pod-annotations"), "(?s).*"),
                         TargetPlugins.NONE,
-                        optional(keys, "handover", "true|false", "true or false").equals("true"));
+                        handover != null && handover.flag());
         for (Node node : nodes) {
             if (!node.address().matches(read.workload + "-\\d+\\.[\\w.-]+:\\d+")
                     || !domain(node.address()).equals(domain(nodes.get(0).address()))) {

@@ -177,12 +177,7 @@ public final class UpgradeFileReader {
         if (value == null) {
             return false;
         }
-        boolean on =
-                switch (value.text().toLowerCase(Locale.ROOT)) {
-                    case "true", "yes", "on" -> true;
-                    case "false", "no", "off" -> false;
-                    default -> throw value.wrong("write true or false.");
-                };
+        boolean on = value.flag();
         if (on && deployment.isEmpty()) {
             throw value.wrong("your own commands have no packet filter. Remove this key.");
         }

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -98,6 +99,14 @@ record YamlValue(String file, int line, String key, Node node) {
     /** Whether it is a list without items, or no value at all. */
     boolean isEmpty() {
         return isNull() || (node instanceof SequenceNode sequence && sequence.getValue().isEmpty());
+    }
+
+    boolean flag() throws InvalidFileException {
+        return switch (text().toLowerCase(Locale.ROOT)) {
+            case "true", "yes", "on" -> true;
+            case "false", "no", "off" -> false;
+            default -> throw wrong("write true or false.");
+        };
     }
 
     String text() throws InvalidFileException {

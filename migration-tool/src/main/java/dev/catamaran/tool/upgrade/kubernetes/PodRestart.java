@@ -40,8 +40,10 @@ record PodRestart(
     }
 
     void awaitStart(String name) throws IOException, InterruptedException {
-        if (addresses.size() == 1) {
-            // it stays in its Services, so it needs its packet filter before it is Ready
+        if (addresses.size() == 1 || !api.workload(target).hasPeerFinder()) {
+            // The probes come too late. A single server needs its packet filter before it is Ready,
+            // and any other reports itself to its peers 5 s after its start, while writes must
+            // wait.
             waiter.untilStarted(name);
             return;
         }

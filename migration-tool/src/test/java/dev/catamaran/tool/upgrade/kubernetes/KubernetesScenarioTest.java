@@ -11,8 +11,11 @@ import dev.catamaran.tool.upgrade.Setup;
 import dev.catamaran.tool.upgrade.TrafficControl;
 import dev.catamaran.tool.upgrade.container.FakeContainer;
 import dev.catamaran.tool.upgrade.driver.Driver;
+import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.plan.Finding;
+import dev.catamaran.tool.upgrade.platform.Request;
+import dev.catamaran.tool.upgrade.platform.ServerRole;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -256,6 +259,23 @@ class KubernetesScenarioTest extends ScenarioContract {
                 .containsOnly("2.5.2");
         assertThat(setup.control.summaryLines())
                 .anyMatch(line -> line.startsWith("Handover:  still open"));
+    }
+
+    /**
+     * A restarted server must join its peers before it reports itself, and so before its probes
+     * pass.
+     */
+    @Test
+    void theStartOfARestartDoesNotWaitForTheProbes() throws Exception {
+        passes(Way.STAGED, Direction.FORWARD, "1.4.3", "2.5.2");
+        setup.api.targetFailsProbes = true;
+
+        setup.control.start(
+                new Request(CommandName.START_SAME, "nacos-0.peers:8848", "2.5.2", "2.5.2"),
+                ServerRole.SAME,
+                "");
+
+        assertThat(new Pod(setup.api.pods.get("nacos-0").json).passesProbes()).isFalse();
     }
 
     @Test

@@ -64,7 +64,9 @@ final class KubernetesSetup implements Setup {
                 images.upgradeFile(
                         "kubernetes",
                         "namespace: prod, %s: nacos, container: server, handover: %s, "
-                                .formatted(single ? "deployment" : "statefulset", handsOver),
+                                .formatted(
+                                        single ? "deployment" : "statefulset",
+                                        handsOver ? "True" : "no"),
                         "nacos-#.peers:8848");
         api = new FakeKubernetes(UpgradeFileReader.parse("upgrade.yaml", text), workload, images);
         for (String name : List.of("peers", "clients")) {
