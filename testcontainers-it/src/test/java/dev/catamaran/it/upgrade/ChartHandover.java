@@ -98,7 +98,8 @@ record ChartHandover(KubernetesSetup run) {
         if (securing.isPresent()) {
             run.note("deleting every pod");
             shell(
-                    "kubectl delete pod -l app.kubernetes.io/name=nacos --grace-period=3; sleep 10;"
+                    "kubectl delete pod -l app.kubernetes.io/name=nacos --grace-period=3"
+ + " --wait=false; sleep 10;"
                             + " kubectl rollout status statefulset/nacos --timeout=6m");
             securing.get().assertOldCredentialsAreRefused();
         }
