@@ -175,10 +175,17 @@ public final class Explain {
                 found ->
                         found.id().equals(VitalRules.BEHIND_A_LOGIN)
                                 && admitting.contains(found.node()));
-        more.addAll(SecurityRules.findings(live, scheme, access));
+        SecurityRules security = SecurityRules.read(live, scheme, access);
+        more.addAll(security.findings());
         StalePeers.finding(live, vitals).ifPresent(more::add);
         to.ifPresent(version -> more.addAll(HopRules.findings(live, version)));
-        return answer(Explained.ofLive(live).with(more).in(access));
+        List<LiveNode> identified = live.stream().map(security::identify).toList();
+        for (LiveNode node : live) {
+            if (!identified.contains(node)) {
+                more.add(SecurityRules.onlyHoles(node));
+            }
+        }
+        return answer(Explained.ofLive(identified).with(more).in(access));
     }
 
     private static Answer answer(Explained explained) {

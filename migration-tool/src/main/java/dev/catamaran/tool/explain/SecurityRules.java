@@ -9,16 +9,15 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
  * Names the known security holes that the Nacos servers have open, as an upgrade's summary does.
  */
-final class SecurityRules {
-    private SecurityRules() {}
+record SecurityRules(Map<String, SecurityState> states) {
 
-    /** They are notes, so that a hole which an operator tolerates fails no health check. */
-    static List<Finding> findings(List<LiveNode> nodes, String scheme, ClusterAccess access) {
+    static SecurityRules read(List<LiveNode> nodes, String scheme, ClusterAccess access) {
         Map<String, SecurityState> states = new TreeMap<>();
         for (LiveNode node :
                 nodes.stream()
@@ -32,6 +31,27 @@ final class SecurityRules {
                 // the other rules report a server that does not serve
             }
         }
+        return new SecurityRules(states);
+    }
+
+    /** Gives its release to a server of 3.x, which answers none of the other rules' calls. */
+    LiveNode identify(LiveNode node) {
+        SecurityState state = states.get(node.address());
+        return state == null || !node.tellsNothing()
+                ? node
+                : new LiveNode(
+                        node.address(),
+                        node.trouble(),
+                        Optional.of(state.release()),
+                        node.members(),
+                        node.groups(),
+                        node.upgrade(),
+                        node.reasons(),
+                        node.deployment());
+    }
+
+    /** They are notes, so that a hole which an operator tolerates fails no health check. */
+    List<Finding> findings() {
         SecurityState any = SecurityState.ofAny(states.values());
         List<Finding> found = new ArrayList<>();
         any.advisories()
@@ -58,6 +78,19 @@ final class SecurityRules {
                                                         .toList(),
                                                 one.remedy())));
         return found;
+    }
+
+    static Finding onlyHoles(LiveNode node) {
+        return new Finding(
+                "only-security",
+                Severity.NOTE,
+                0,
+                node.address(),
+                "now",
+                "this server was examined only for security holes",
+                "Nacos 3.x lacks the calls that the other checks use",
+                List.of(),
+                List.of("see the cluster's state in the console"));
     }
 
     private static Finding hole(String title, String why, List<String> evidence, String remedy) {

@@ -421,6 +421,24 @@ class ExamineTest {
     }
 
     @Test
+    void knowsAServerOf3xAndRaisesNoAlarm() throws Exception {
+        try (FakeServer server = new FakeServer()) {
+            server.with(
+                    "/nacos/v3/admin/core/state", "{\"code\":0,\"data\":{\"version\":\"3.2.2\"}}");
+            server.with("/nacos/v3/client/cs/config", "{\"code\":20004}");
+            server.with("/nacos/v3/admin/core/cluster/node/self", "{\"code\":0}");
+
+            Explain.Answer answer =
+                    Explain.examine(at(server), Optional.empty(), ClusterAccess.ANONYMOUS);
+
+            assertThat(answer.text())
+                    .contains("3.2.2", "QVD-2026-59388", "only-security")
+                    .doesNotContain("tells-nothing");
+            assertThat(answer.warns()).as(answer.text()).isFalse();
+        }
+    }
+
+    @Test
     void seesWhoGetsInWithoutALogin() throws Exception {
         try (FakeServer server = server("2.0.3").shut("serverIdentity: security")) {
             assertThat(examined(server)).containsExactly("default-identity", "behind-a-login");

@@ -99,7 +99,7 @@ record ChartHandover(KubernetesSetup run) {
             run.note("deleting every pod");
             shell(
                     "kubectl delete pod -l app.kubernetes.io/name=nacos --grace-period=3"
- + " --wait=false; sleep 10;"
+                            + " --wait=false; sleep 10;"
                             + " kubectl rollout status statefulset/nacos --timeout=6m");
             securing.get().assertOldCredentialsAreRefused();
         }

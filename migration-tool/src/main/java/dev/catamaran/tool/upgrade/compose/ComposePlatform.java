@@ -303,7 +303,7 @@ public final class ComposePlatform extends EnginePlatform {
                                         resolve(workspace.sources()), targetsNacos3());
                         workspace.restartFrom(List.of());
                         return List.of(
-                                "your own Compose file would restore the old secrets. %s Then run catamaran upgrade handover."
+                                "your own Compose file would restore the old secrets. %s Keep that .env private, and then run catamaran upgrade handover with the same upgrade file."
                                         .formatted(merge));
                     }
                 });
@@ -315,7 +315,7 @@ public final class ComposePlatform extends EnginePlatform {
         return List.of(
                 "Handover:  still open. Merge %s into your Compose file, append secrets.env to its .env, and then run catamaran upgrade handover with the same file."
                         .formatted(workspace.folder().resolve("compose.changes.yaml")),
-                "Warning:   until then, do not run docker compose up on %s. The old file would start the old release again, and a changed one would restart all servers at once."
+                "Warning:   until then, do not run docker compose up on %s. The old file would start the old release again, perhaps without your data, and a changed one would restart the servers without protection."
                         .formatted(source));
     }
 

@@ -144,7 +144,9 @@ record SecureSteps(Observer observer, RunningJob job, Set<String> accepted) {
                             .formatted((left + 59_999) / 60_000, RENEWED));
             observer.pause(Duration.ofMillis(Math.min(left, REPORT_INTERVAL.toMillis())));
         }
-        return "every application has a short-lived token";
+        return accepted.contains(RENEWED)
+                ? "skipped by --accept " + RENEWED
+                : "every earlier token has expired";
     }
 
     /** Returns what the step's summary says about authentication. */
@@ -258,11 +260,21 @@ record SecureSteps(Observer observer, RunningJob job, Set<String> accepted) {
         awaitClosed(
                 List.of(Exposure.values()).stream().filter(Exposure::isClosedBySecure).toList());
         Optional<StoredVariables> stored = job.inspector().storedVariables();
-        return stored.isPresent()
-                ? stored.get().finish()
-                : List.of(
-                        "The new settings are in conf/application.properties of each server. If a"
-                                + " tool deploys that file, copy them there.");
+        List<String> tasks =
+                new ArrayList<>(
+                        stored.isPresent()
+                                ? stored.get().finish()
+                                : List.of(
+                                        "The new settings are in conf/application.properties of"
+                                            + " each server. If a tool deploys that file, copy them"
+                                            + " there."));
+        if (job.has(Mark.SECRETS_CHANGED_AT) && state().release().startsWith("3.")) {
+            tasks.add(
+                    "Nacos 3.x writes its token secret and server identity to logs/nacos.log. Let"
+                        + " only administrators read that folder, and keep the lines with \"config"
+                        + " from env\" out of collected logs.");
+        }
+        return tasks;
     }
 
     /** At the same moment, because servers with different identities refuse each other's calls. */

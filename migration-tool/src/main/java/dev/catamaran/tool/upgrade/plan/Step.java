@@ -69,8 +69,7 @@ public record Step(Kind kind, int number, String from, String to) {
         RETURN("roll back: stop Nacos %2$s, and start the old server with the current data"),
         RESTART("restart a server, the leader last"),
         SECURE_SETTINGS(
-                "stop trusting the user agent, close the actuator routes, and prepare the change of"
-                        + " secrets"),
+                "change the settings that need no waiting, and prepare any change of secrets"),
         AWAIT_TOKENS("wait until every application has a short-lived token"),
         CHANGE_SECRETS("replace the published secrets at all servers at once"),
         VERIFY_SECURITY("confirm that every server refuses the old credentials");

@@ -89,7 +89,13 @@ final class RunSummary {
                                 longest.merge(
                                         gap.group(1), Integer.parseInt(gap.group(2)), Math::max));
         if (longest.containsKey(OUTAGE)) {
-            return "%s %d s, during the planned restart".formatted(OUTAGE, longest.get(OUTAGE));
+            long restarts =
+                    job.done().stream().filter(step -> step.summary().contains(OUTAGE)).count();
+            String when =
+                    restarts > 1
+                            ? "the longest of %d planned restarts".formatted(restarts)
+                            : "the planned restart";
+            return "%s %d s, during %s".formatted(OUTAGE, longest.get(OUTAGE), when);
         }
         return longest.isEmpty()
                 ? job.has(Mark.STOPPED_AT) ? "no server has served since the planned stop" : "none"
