@@ -8,6 +8,7 @@
 #       logins=off|file|option  off (default), on in application.properties, or on only by -D
 #       start=unit|script       the Type=forking unit "nacos" (default), or bare startup.sh
 #       mode=cluster|standalone a standalone server has only host 1
+#       servers=2               a cluster without host 3
 #       storage=mysql|derby     beside a cluster on Derby, MySQL runs with an empty database
 #       storage=postgresql      Debian's PostgreSQL, with the schema in a plugin's jar
 #       plugin=JAR              a jar for the folder plugins; repeatable
@@ -531,6 +532,7 @@ up() {
             printf -v "${option%%=*}" %s "${option#*=}"
             ;;
         storage=postgresql) storage=postgresql ;;
+        servers=2) HOSTS="1 2" ;;
         plugin=?*) plugins+=("${option#*=}") ;;
         access=keys | access=passwords | access=local) access=${option#*=} ;;
         filter=both | filter=iptables) filter=${option#*=} ;;

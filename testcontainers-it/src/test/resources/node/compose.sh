@@ -1,5 +1,5 @@
 #!/bin/bash
-# Runs an example of nacos-docker: cluster-hostname, cluster-ip or standalone-derby. Its file is
+# Runs an example of nacos-docker: cluster-embedded, cluster-hostname, cluster-ip or standalone-derby. Its file is
 # DIR/catamaran-it/EXAMPLE.yaml, and its servers' variables are in DIR/env/nacos.env.
 . "$(dirname "$0")/common.sh"
 
@@ -28,7 +28,7 @@ copy_example() {
         sed -i /custom.properties/d "$file"
     fi
     server_variables "$settings" >"$dir/env/nacos.env"
-    [ "$example" = standalone-derby ] || echo SPRING_DATASOURCE_PLATFORM=mysql >>"$dir/env/nacos.env"
+    [[ $example = @(standalone-derby|cluster-embedded) ]] || echo SPRING_DATASOURCE_PLATFORM=mysql >>"$dir/env/nacos.env"
 }
 
 up() {
@@ -46,11 +46,14 @@ up() {
         run "$here/nacos-users.sh" 127.0.0.1:8848
         return
     fi
-    load_mysql_image
-    run docker compose -f "$file" up -d mysql
-    fill_database run docker exec -i mysql
+    if [ "$example" != cluster-embedded ]; then
+        load_mysql_image
+        run docker compose -f "$file" up -d mysql
+        fill_database run docker exec -i mysql
+    fi
     run docker compose -f "$file" up -d
     for n in 1 2 3; do await_server "nacos$n" run docker exec "nacos$n"; done
+    [ "$example" != cluster-embedded ] || run "$here/nacos-users.sh" 127.0.0.1:8848
 }
 
 main

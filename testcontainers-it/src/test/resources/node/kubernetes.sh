@@ -108,6 +108,13 @@ nacos:
   plugin: {image: {repository: $plugin, tag: "1.1"}}
   storage: {type: mysql, db: {host: mysql, name: nacos_devtest, username: nacos, password: nacos}}
 END
+    ! has storage=derby || set -- --set nacos.storage.type=embedded "$@"
+    ! has no-claims || set -- --set persistence.enabled=false "$@"
+    if has ordered; then
+        set -- --set nacos.podManagementPolicy=OrderedReady "$@"
+        # as patient as before, but each pod does not keep the next waiting for three minutes
+        sed -i 's/initialDelaySeconds: 180/failureThreshold: 39/' "$dir/chart/templates/statefulset.yaml"
+    fi
     if has argo; then
         run helm template nacos "$dir/chart" -f "$dir/values.yaml" |
             run kubectl apply --server-side --field-manager=argocd-controller -f -
@@ -241,13 +248,14 @@ up() {
     mapfile -t VARIABLES < <(server_variables "$SETTINGS")
     with_builder load_catamaran_image
     load_nacos_images
-    [ "$example" = standalone ] || start_database
+    [ "$example" = standalone ] || has storage=derby || start_database
     add_volume driver
     # the volume of a deleted claim is not bound again
     add_volume spare
     hostile start
     "start_${example//-/_}"
     has single || for n in 0 1 2; do await_server "nacos-$n" run kubectl exec "nacos-$n" ${container:+-c "$container"} --; done
+    ! has storage=derby || run "$here/nacos-users.sh" "nacos-0.nacos-hs.$namespace.svc.cluster.local:8848"
     hostile fill
 }
 

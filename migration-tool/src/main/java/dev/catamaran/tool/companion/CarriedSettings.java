@@ -167,6 +167,10 @@ final class CarriedSettings {
                 .isPresent()) {
             Nacos3Settings.keepAccess(properties, member);
         }
+        if (database.offline() && database.embedded()) {
+            // a cluster's server uses Derby only with this option, which -p embedded stands for
+            options.add("-DembeddedStorage=true");
+        }
         Set<String> used = member.usedVariables(keys.toArray(String[]::new));
         new TreeMap<>(environment)
                 .forEach(
@@ -224,7 +228,8 @@ final class CarriedSettings {
         }
         Optional<String> loss = value.flatMap(text -> loss(key, text));
         for (Map.Entry<String, String> rule : UNNECESSARY) {
-            if (loss.isEmpty() && key.matches(rule.getKey())) {
+            boolean keepsTls = direct && key.startsWith("nacos.remote.");
+            if (loss.isEmpty() && key.matches(rule.getKey()) && !keepsTls) {
                 return Setting.unnecessary(key, source, rule.getValue());
             }
         }

@@ -10,6 +10,7 @@ import dev.catamaran.registry.settings.NacosProperties;
 import dev.catamaran.registry.settings.ProcessSettings;
 import dev.catamaran.tool.jdbc.SessionTimeZone;
 import dev.catamaran.tool.model.Refusal;
+import dev.catamaran.tool.release.UpgradePolicy;
 import dev.catamaran.tool.schema.DatabaseSettings;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -130,7 +131,7 @@ final class CompanionSettings {
      * @param base the distribution's own settings
      */
     SortedMap<String, String> forCompanion(Map<String, String> base) throws Refusal {
-        if (database.standalone() && database.embedded()) {
+        if ((database.standalone() || database.offline()) && database.embedded()) {
             throw new Refusal(embeddedStorage().text());
         }
         SortedMap<String, String> all = forSuccessor(base);
@@ -158,6 +159,10 @@ final class CompanionSettings {
         if (database.embedded()) {
             // Derby boots within the first connection, for which later releases allow only 3 s
             all.putIfAbsent("db.pool.config.connectionTimeout", "30000");
+        }
+        if (database.offline()) {
+            // servers that start together miss each other at first, and would then wait for 30 s
+            all.putIfAbsent("nacos.core.protocol.distro.data.load.retryDelayMs", "1000");
         }
         // Nacos 2.0 turns the metrics route on inside its jar
         if (database.process().filter(read -> read.version().startsWith("2.0.")).isPresent()) {
@@ -198,11 +203,13 @@ final class CompanionSettings {
                     "database-platform",
                     "the database platform of %s is %s, and only the schema of mysql can be checked"
                             .formatted(where, platform),
-                    "Set the companion up by hand, with that platform's plugin.");
+                    "With that platform's plugin for the target, "
+                            + UpgradePolicy.OFFLINE_OFFER
+                            + ".");
             return;
         }
         if (database.embedded()) {
-            if (!database.standalone()) {
+            if (!database.standalone() && !database.offline()) {
                 findings.add(embeddedStorage());
             }
             return;
@@ -239,19 +246,28 @@ final class CompanionSettings {
                 where
                         + " keeps its configuration in embedded Derby, which "
                         + (database.direct()
-                                ? "only a single server takes along"
+                                ? "a roll cannot take along"
                                 : "a companion cannot share"),
                 DatabaseSettings.embeddedRemedy(where));
     }
 
+    /** Whether an authentication type needs a jar that Nacos does not ship. */
+    static boolean isPlugin(String type) {
+        return !type.equals("nacos") && !type.equals("ldap");
+    }
+
     private void copyLogin() {
         String type = member.get(AUTH + "system.type").orElse("nacos").toLowerCase(Locale.ROOT);
-        if (!type.equals("nacos") && !type.equals("ldap")) {
+        // without members, the trial's login shows whether the target has the plugin
+        if (isPlugin(type) && !database.direct()) {
             found(
                     "auth-plugin",
                     "%ssystem.type of %s is %s, a plugin whose credentials members cannot check"
                             .formatted(AUTH, where, type),
-                    "Change the cluster to nacos or ldap first.");
+                    "Change the cluster to nacos or ldap first. Or, with the target's build of the"
+                            + " plugin, "
+                            + UpgradePolicy.OFFLINE_OFFER
+                            + ".");
         }
         boolean enabled = member.logins();
         settings.put(AUTH + "system.type", type);

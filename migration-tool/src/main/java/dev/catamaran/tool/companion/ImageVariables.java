@@ -179,7 +179,8 @@ public final class ImageVariables {
         settings.putAll(Nacos3Settings.forTrial(nacos3, DatabaseSettings.of(process).embedded()));
         // on the host's network, the running server holds these ports
         Nacos3Settings.extraPorts(key -> settings.get(key)).forEach(key -> settings.put(key, "0"));
-        if (DatabaseSettings.of(process).embedded()) {
+        if (DatabaseSettings.of(process).embedded()
+                && !CompanionSettings.isPlugin(derived.value(AUTH + "system.type"))) {
             // its own Derby is empty, and so has no user
             settings.put(NacosProperties.LOGINS, "false");
         }

@@ -2,6 +2,8 @@ package dev.catamaran.tool.companion;
 
 import dev.catamaran.registry.settings.ProcessSettings;
 import dev.catamaran.tool.schema.DatabaseSettings;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.Map;
 import java.util.Optional;
@@ -39,7 +41,19 @@ public final class JavaTimeZone {
                 .flatMap(JavaTimeZone::of);
     }
 
-    private static Optional<ZoneId> of(ProcessSettings process) {
+    /** The zone of the server whose saved settings these variables name, or else this machine's. */
+    public static ZoneId ofSaved(Map<String, String> environment) throws IOException {
+        String saved = environment.getOrDefault(ProcessSettings.VARIABLE, "");
+        return saved.isEmpty()
+                ? ZoneId.systemDefault()
+                : DatabaseSettings.saved(Path.of(saved))
+                        .process()
+                        .flatMap(JavaTimeZone::of)
+                        .orElse(ZoneId.systemDefault());
+    }
+
+    /** The zone of a server's JVM; empty if the reading does not show it. */
+    public static Optional<ZoneId> of(ProcessSettings process) {
         return Stream.of(
                         process.command().options().getOrDefault("user.timezone", ""),
                         process.environment().getOrDefault("TZ", "").replaceFirst("^:", ""),

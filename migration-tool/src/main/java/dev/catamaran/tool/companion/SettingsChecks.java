@@ -29,7 +29,8 @@ final class SettingsChecks {
     private SettingsChecks() {}
 
     /** The settings for which {@code serve} refuses to start. */
-    static List<Finding> ofMember(NacosProperties settings, Optional<Member> address) {
+    static List<Finding> ofMember(
+            NacosProperties settings, Optional<Member> address, boolean direct) {
         List<Finding> findings = new ArrayList<>();
         String port = settings.get("server.port").orElse(Integer.toString(Member.DEFAULT_PORT));
         if (address.isPresent() && !port.equals(Integer.toString(address.get().port()))) {
@@ -40,7 +41,17 @@ final class SettingsChecks {
                                     .formatted(port, address.get()),
                             "Name the home and the process of the server at that address."));
         }
-        for (String key : settings.tlsSwitches()) {
+        List<String> tls = new ArrayList<>(settings.tlsSwitches());
+        // a gRPC port with TLS also accepts plain connections, unless compatibility is off
+        for (String prefix :
+                List.of("nacos.remote.server.rpc.tls.", "nacos.remote.peer.rpc.tls.")) {
+            if (settings.get(prefix + "compatibility").orElse("").equalsIgnoreCase("false")) {
+                Stream.of(prefix + "enableTls").filter(settings::isOn).forEach(tls::add);
+            } else if (direct) {
+                tls.remove(prefix + "enable");
+            }
+        }
+        for (String key : tls) {
             findings.add(
                     new Finding(
                             "tls",

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param logins whether callers must log in; true also if the switch is unreadable
  * @param digests keyed hashes of what must be equal on all nodes; none without a salt
  * @param heapMb the process's {@code -Xmx}; 0 if it is unknown
- * @param derby whether it is a single server on Derby; absent from what earlier versions saved
+ * @param derby whether the target takes its Derby along; absent from what earlier versions saved
  * @param database the platform, such as {@code mysql}; also absent there
  * @param authentication the type, such as {@code ldap}; also absent there
  */
@@ -98,7 +98,7 @@ public record SettingsReport(
             findings.add(CompanionSettings.unreadable(home.toString(), unreadable));
         }
         try {
-            findings.addAll(SettingsChecks.ofMember(properties, address));
+            findings.addAll(SettingsChecks.ofMember(properties, address, read.direct()));
             if (read.process().isPresent()) {
                 ProcessSettings process = read.process().get();
                 findings.addAll(SettingsChecks.ofProcess(process, logins));
@@ -139,7 +139,7 @@ public record SettingsReport(
                 salt.isEmpty() ? Map.of() : digests(derived, logins, salt.getBytes(UTF_8)),
                 read.process().map(process -> process.command().heapMb()).orElse(0),
                 notes,
-                findings.isEmpty() && read.standalone() && read.embedded(),
+                findings.isEmpty() && (read.standalone() || read.offline()) && read.embedded(),
                 derived.value("spring.sql.init.platform"),
                 derived.value("nacos.core.auth.system.type"));
     }
@@ -152,6 +152,11 @@ public record SettingsReport(
                         Stream.of(target),
                         environment.getOrDefault("CATAMARAN_VIA_FOLDERS", "").lines().map(Path::of))
                 .toList();
+    }
+
+    /** Whether a plugin authenticates the callers. */
+    public boolean usesAuthenticationPlugin() {
+        return authentication != null && CompanionSettings.isPlugin(authentication);
     }
 
     /** The plugins that would be lost, as far as this report knows the later releases. */

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,10 +31,12 @@ final class ConfigLog {
     private static final String REJECTED = "(07|21|22|23|42).*";
 
     private final Connection derby;
+    private final ZoneId zone;
     private long applied;
     private boolean unreadable;
 
-    private ConfigLog(Connection derby, long applied) {
+    private ConfigLog(Connection derby, long applied, ZoneId zone) {
+        this.zone = zone;
         this.derby = derby;
         this.applied = applied;
     }
@@ -52,22 +55,32 @@ final class ConfigLog {
                 snapshot == 0
                         ? DerbyCopy.open(home, folder)
                         : DerbyCopy.ofSnapshot(home, archive, folder)) {
-            Connection derby = copy.connection();
-            if (snapshot == 0) {
-                for (DerbyTable table : DerbyTable.all(derby)) {
-                    if (!SEEDED.contains(table.name())) {
-                        table.deleteRows(derby);
-                    }
-                }
-            }
-            ConfigLog log = new ConfigLog(derby, snapshot);
-            derby.setAutoCommit(false);
-            boolean whole = reader.read(group, false, log::accept).isWhole();
-            derby.setAutoCommit(true);
-            return whole && !log.unreadable
+            return apply(copy, group, reader, ZoneId.systemDefault())
                     ? Optional.of(copy.replicatedDigests())
                     : Optional.empty();
         }
+    }
+
+    /**
+     * Applies the log to a copy of the group's newest snapshot, or of the database if there is no
+     * snapshot. Returns false if an entry cannot be applied.
+     */
+    static boolean apply(DerbyCopy copy, GroupFolder group, StoreReader reader, ZoneId zone)
+            throws IOException, SQLException {
+        long snapshot = group.newestSnapshot();
+        Connection derby = copy.connection();
+        if (snapshot == 0) {
+            for (DerbyTable table : DerbyTable.all(derby)) {
+                if (!SEEDED.contains(table.name())) {
+                    table.deleteRows(derby);
+                }
+            }
+        }
+        ConfigLog log = new ConfigLog(derby, snapshot, zone);
+        derby.setAutoCommit(false);
+        boolean whole = reader.read(group, false, log::accept).isWhole();
+        derby.setAutoCommit(true);
+        return whole && !log.unreadable;
     }
 
     private void accept(LogEntry entry) {
@@ -93,7 +106,7 @@ final class ConfigLog {
         List<LoggedStatement> statements = LoggedStatement.decode(write.getData().newInput());
         try {
             for (LoggedStatement statement : statements) {
-                if (statement.execute(derby) == 0 && statement.mustChangeRow()) {
+                if (statement.execute(derby, zone) == 0 && statement.mustChangeRow()) {
                     derby.rollback();
                     return;
                 }

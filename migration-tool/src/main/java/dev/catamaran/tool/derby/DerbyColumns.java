@@ -16,7 +16,7 @@ public final class DerbyColumns {
     private static final List<String> WITH_KEY =
             List.of("CONFIG_INFO", "CONFIG_INFO_BETA", "HIS_CONFIG_INFO");
     private static final int ADDRESS_CHARS = 50;
-    private static final String CLEAN_SHUTDOWN = "08006";
+    static final String CLEAN_SHUTDOWN = "08006";
 
     private DerbyColumns() {}
 

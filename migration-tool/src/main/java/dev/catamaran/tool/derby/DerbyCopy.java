@@ -33,7 +33,7 @@ final class DerbyCopy implements Closeable {
     /** The user of Nacos, whose name is also that of its schema. */
     private static final String USER = "nacos";
 
-    private static final String SNAPSHOT_FOLDER = "derby_data/derby-data/";
+    static final String SNAPSHOT_FOLDER = "derby_data/derby-data/";
 
     /** Each server of a cluster writes to these tables directly, without raft. */
     private static final Set<String> UNREPLICATED = Set.of("group_capacity", "tenant_capacity");
@@ -90,6 +90,11 @@ final class DerbyCopy implements Closeable {
                 }
             }
         }
+        return boot(home, copy, List.of());
+    }
+
+    /** Opens a copy that the caller has made. */
+    static DerbyCopy ofFolder(Path home, Path copy) throws IOException {
         return boot(home, copy, List.of());
     }
 
@@ -216,14 +221,26 @@ final class DerbyCopy implements Closeable {
         return connection;
     }
 
+    /** Writes all changes to the copy's files, and releases them. */
+    void shutDown() throws SQLException {
+        connection.close();
+        try {
+            DriverManager.getConnection("jdbc:derby:" + copy + ";shutdown=true", USER, USER)
+                    .close();
+        } catch (SQLException e) {
+            // Derby reports even a clean shutdown as an exception
+            if (!DerbyColumns.CLEAN_SHUTDOWN.equals(e.getSQLState())) {
+                throw e;
+            }
+        }
+    }
+
     @Override
     public void close() throws IOException {
         try {
-            connection.close();
-            DriverManager.getConnection("jdbc:derby:" + copy + ";shutdown=true", USER, USER)
-                    .close();
-        } catch (SQLException shutDown) {
-            // Derby reports even a clean shutdown as an exception, and the copy is thrown away
+            shutDown();
+        } catch (SQLException ignored) {
+            // the copy is thrown away
         }
         HomeCopy.remove(copy);
     }

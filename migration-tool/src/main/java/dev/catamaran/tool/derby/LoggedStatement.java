@@ -9,6 +9,8 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Timestamp;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Date;
 import java.util.List;
@@ -65,13 +67,13 @@ record LoggedStatement(String sql, List<?> arguments, boolean mustChangeRow) {
         return statements;
     }
 
-    /** Returns the number of changed rows. */
-    int execute(Connection derby) throws SQLException {
+    /** Returns the number of changed rows. Derby stores times as the server's zone shows them. */
+    int execute(Connection derby, ZoneId zone) throws SQLException {
         try (PreparedStatement statement = derby.prepareStatement(sql)) {
             for (int i = 0; i < arguments.size(); i++) {
                 Object argument = arguments.get(i);
                 if (argument instanceof Map<?, ?> time && time.get("value") instanceof Date date) {
-                    argument = Timestamp.from(date.toInstant());
+                    argument = Timestamp.valueOf(LocalDateTime.ofInstant(date.toInstant(), zone));
                 }
                 statement.setObject(i + 1, argument);
             }

@@ -10,17 +10,19 @@ import dev.catamaran.tool.jraftdisk.wire.StoredVote;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
-/** Makes a raft group of one voter that has a snapshot and no log, which every JRaft can open. */
+/** Makes a raft group that has a snapshot and no log, which every JRaft can open. */
 public final class FirstSnapshot {
     private FirstSnapshot() {}
 
     /**
      * Writes the files of a group that has none.
      *
-     * @param voter its raft address
+     * @param voters their raft addresses
      */
-    public static void write(GroupFolder group, String voter, SnapshotArchive kind, byte[] archive)
+    public static void write(
+            GroupFolder group, List<String> voters, SnapshotArchive kind, byte[] archive)
             throws IOException {
         Path folder = Files.createDirectories(group.snapshot(1));
         Files.write(folder.resolve(kind.fileName()), archive);
@@ -31,7 +33,7 @@ public final class FirstSnapshot {
                                 StoredSnapshotMeta.newBuilder()
                                         .setLastIncludedIndex(1)
                                         .setLastIncludedTerm(1)
-                                        .addPeers(voter))
+                                        .addAllPeers(voters))
                         .addFiles(
                                 StoredFile.newBuilder()
                                         .setName(kind.fileName())
@@ -43,6 +45,7 @@ public final class FirstSnapshot {
                         .build());
         Files.createDirectories(group.vote().getParent());
         MessageFile.VOTE.write(
-                group.vote(), StoredVote.newBuilder().setTerm(1).setVotedFor(voter).build());
+                group.vote(),
+                StoredVote.newBuilder().setTerm(1).setVotedFor(voters.get(0)).build());
     }
 }

@@ -28,6 +28,7 @@ final class DriverWays {
                     case STAGED -> Kind.STAGED;
                     case ROLLING -> Kind.ROLLING;
                     case SINGLE -> Kind.SINGLE;
+                    case OFFLINE -> Kind.OFFLINE;
                 };
         List<Stop> stops = Stops.ofWay(s, exact -> stops(exact, method));
         if (!stops.isEmpty()) {
@@ -35,7 +36,9 @@ final class DriverWays {
         }
         List<Hop> hops = new ArrayList<>();
         for (Run run : UpgradePolicy.route(method, s.from(), s.to())) {
-            if (run.method() == Method.STAGED) {
+            if (run.method() == Method.OFFLINE) {
+                hops.add(offline(s));
+            } else if (run.method() == Method.STAGED) {
                 hops.add(toCatamaran(s, run.to()));
                 hops.add(toNacos(s, run.to()));
             } else {
@@ -56,7 +59,7 @@ final class DriverWays {
         for (Run run : UpgradePolicy.route(method, s.from(), s.to())) {
             UpgradePolicy.obstacle(run).ifPresent(obstacles::add);
         }
-        if (method != Method.SINGLE) {
+        if (method == Method.STAGED || method == Method.ROLLING) {
             UpgradePolicy.sizeObstacle(s.nodes()).ifPresent(obstacles::add);
             if (s.storage() == Storage.EMBEDDED) {
                 obstacles.add(UpgradePolicy.EMBEDDED_STORAGE);
@@ -68,6 +71,9 @@ final class DriverWays {
     private static List<String> risks(Situation s, Method method) {
         if (method == Method.SINGLE) {
             return List.of("no server answers while it is replaced");
+        }
+        if (method == Method.OFFLINE) {
+            return List.of("no server answers for one to three minutes");
         }
         List<String> risks = new ArrayList<>();
         risks.add(
@@ -83,8 +89,12 @@ final class DriverWays {
     }
 
     private static String upgrade(Situation s) {
+        return upgrade(s, Method.ROLLING);
+    }
+
+    private static String upgrade(Situation s, Method method) {
         return "catamaran upgrade upgrade.yaml"
-                + UpgradePolicy.untested(s.to())
+                + UpgradePolicy.untested(method, s.to())
                         .map(untested -> " --accept " + untested.id())
                         .orElse("");
     }
@@ -130,6 +140,23 @@ final class DriverWays {
                 commands,
                 (long) s.nodes() * (RestartTimes.replaceSeconds(s.from(), to) + SETTLE_SECONDS),
                 !s.standalone());
+    }
+
+    private static Hop offline(Situation s) {
+        return new Hop(
+                "upgrade " + s.from() + " to " + s.to(),
+                s.from(),
+                s.to(),
+                "the driver stops all servers, and starts the target on a converted copy of the"
+                        + " newest data; catamaran upgrade rollback upgrade.yaml returns to the old"
+                        + " servers",
+                Changes.besidesTheDatabase(s, s.to()),
+                commands(s, s.to(), "").stream()
+                        .map(line -> line.replace(upgrade(s), upgrade(s, Method.OFFLINE)))
+                        .map(line -> line.replace("upgrade init", "upgrade init --offline"))
+                        .toList(),
+                RestartTimes.replaceSeconds(s.from(), s.to()) + SETTLE_SECONDS,
+                false);
     }
 
     private static Hop toCatamaran(Situation s, MemberVersion to) {

@@ -43,15 +43,20 @@ public final class PathPlanner {
         if (leavesOld(situation)) {
             ways.add(DriverWays.of(situation, Method.STAGED));
         }
-        if (situation.standalone()) {
+        if (situation.standalone() || byDriver(situation).kind() == Kind.OFFLINE) {
             ways.add(byDriver(situation));
         }
         return ways;
     }
 
-    /** The way that {@code catamaran upgrade} would take; closed if it refuses. */
+    /** The way that {@code catamaran upgrade} would take, offline if only that is open. */
     public static Way byDriver(Situation s) {
-        return DriverWays.of(s, Method.of(s.standalone(), s.from()));
+        Way usual = DriverWays.of(s, Method.of(s.standalone(), s.from()));
+        if (usual.isOpen() || s.nodes() < 2) {
+            return usual;
+        }
+        Way offline = DriverWays.of(s, Method.OFFLINE);
+        return offline.isOpen() ? offline : usual;
     }
 
     /**
@@ -67,7 +72,7 @@ public final class PathPlanner {
     }
 
     private static Way rolling(Situation s) {
-        Way driven = byDriver(s);
+        Way driven = DriverWays.of(s, Method.of(s.standalone(), s.from()));
         if (driven.kind() == Kind.ROLLING && driven.isOpen()) {
             return driven;
         }
@@ -121,7 +126,7 @@ public final class PathPlanner {
 
     /** What must be true before the wanted version starts, whichever way leads there. */
     public static List<String> preconditions(Situation s) {
-        // the driver extends a single server's Derby itself
+        // the driver extends Derby itself
         return s.storage() == Storage.EMBEDDED && byDriver(s).isOpen()
                 ? Changes.besidesTheDatabase(s, s.to())
                 : Changes.between(s, s.to());

@@ -70,6 +70,7 @@ public final class PathText {
                     "Rolling: replace the servers one by one, "
                             + (way.driver() ? "with catamaran upgrade" : "on their homes");
             case SINGLE -> "Single: replace the server with catamaran upgrade";
+            case OFFLINE -> "Offline: stop all servers, and replace them with catamaran upgrade";
             case PARALLEL -> "Parallel: fill a new cluster, move the clients";
             case STAGED -> "Staged: replace the servers by Catamaran members, then by Nacos 2.x";
             case DIRECT -> "Direct: replace the servers by the wanted version at once";

@@ -29,7 +29,11 @@ public record Way(Kind kind, List<Hop> hops, List<Stop> stops, List<String> risk
         /** Catamaran members stand in between the servers of 1.x and those of 2.x. */
         STAGED,
         /** A standalone server is replaced, on a converted copy of its data. */
-        SINGLE
+        SINGLE,
+        /**
+         * All servers of a cluster stop, and the target starts on converted copies of their data.
+         */
+        OFFLINE
     }
 
     /**

@@ -36,7 +36,12 @@ public final class UpgradePolicy {
     private static final List<MemberVersion> NEWEST_PATCHES =
             List.of(version("2.5.5"), PREFERRED_3X);
 
-    /** Refuses every cluster on Derby. */
+    /** The remedy wherever only an offline upgrade applies. */
+    public static final String OFFLINE_OFFER =
+            "upgrade in a maintenance window, in which no server answers for one to three minutes:"
+                    + " write the file with catamaran upgrade init --offline";
+
+    /** Refuses a roll and a staged upgrade of a cluster on Derby. */
     public static final Obstacle EMBEDDED_STORAGE =
             new Obstacle(
                     "embedded-storage",
@@ -50,7 +55,8 @@ public final class UpgradePolicy {
     public enum Method {
         STAGED,
         ROLLING,
-        SINGLE;
+        SINGLE,
+        OFFLINE;
 
         public static Method of(boolean standalone, MemberVersion from) {
             if (standalone) {
@@ -74,7 +80,7 @@ public final class UpgradePolicy {
 
     /** The runs that an upgrade takes. Each may have an {@link #obstacle}. */
     public static List<Run> route(Method method, MemberVersion from, MemberVersion to) {
-        return method != Method.SINGLE && needsLast2xFirst(from, to)
+        return method != Method.SINGLE && method != Method.OFFLINE && needsLast2xFirst(from, to)
                 ? List.of(
                         new Run(method, from, PREFERRED_2X),
                         new Run(Method.ROLLING, PREFERRED_2X, to))
@@ -143,23 +149,28 @@ public final class UpgradePolicy {
                             : refuse(
                                     "staged-source",
                                     "a staged upgrade begins at 1.3, or at 1.4.1 to 1.4.8",
-                                    firstByHand(from, "1.4.8"));
+                                    since(from, "1.3.0")
+                                            ? OFFLINE_OFFER
+                                            : firstByHand(from, "1.4.8"));
             case ROLLING ->
                     since(from, "2.0.2")
                             ? Optional.empty()
                             : refuse(
                                     "rolling-source",
                                     "a roll begins at 2.0.2 or later, not at " + from,
-                                    firstByHand(from, "2.0.4"));
-            case SINGLE ->
+                                    OFFLINE_OFFER);
+            case SINGLE, OFFLINE ->
                     since(from, "1.3.0")
                             ? Optional.empty()
                             : refuse(
                                     "single-source",
-                                    "the upgrade of a single server begins at 1.3 or later, not at "
-                                            + from,
+                                    subject(method) + " begins at 1.3 or later, not at " + from,
                                     firstByHand(from, "1.4.8"));
         };
+    }
+
+    private static String subject(Method method) {
+        return method == Method.SINGLE ? "the upgrade of a single server" : "an offline upgrade";
     }
 
     private static String firstByHand(MemberVersion from, String to) {
@@ -206,13 +217,12 @@ public final class UpgradePolicy {
                                     "rolling-target",
                                     "a roll cannot go from %s to %s".formatted(run.from(), to),
                                     remedy);
-            case SINGLE ->
+            case SINGLE, OFFLINE ->
                     NacosReleases.canBeSingleTarget(to)
                             ? Optional.empty()
                             : refuse(
                                     "single-target",
-                                    "the upgrade of a single server ends at 2.5 or later, not at "
-                                            + to,
+                                    subject(run.method()) + " ends at 2.5 or later, not at " + to,
                                     remedy);
         };
     }
@@ -229,7 +239,20 @@ public final class UpgradePolicy {
                 : refuse(
                         "too-few-nodes",
                         "a majority must run while one node is replaced, which takes three nodes",
-                        "use another of the strategies that catamaran plan lists");
+                        nodes == 2
+                                ? OFFLINE_OFFER
+                                : "use another of the strategies that catamaran plan lists");
+    }
+
+    /** As {@link #untested(MemberVersion)}, for one method. */
+    public static Optional<Obstacle> untested(Method method, MemberVersion target) {
+        return method == Method.OFFLINE && isNacos3(target)
+                ? refuse(
+                        UNTESTED_TARGET,
+                        "no offline upgrade has run to Nacos 3.x",
+                        "take %s. Or try it on a copy of the cluster, and give --accept %s"
+                                .formatted(PREFERRED_2X, UNTESTED_TARGET))
+                : untested(target);
     }
 
     /** The obstacle that {@code --accept untested-target} removes. */

@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -32,6 +33,24 @@ public record DatabaseSettings(
 
     /** The embedded database, below a home. */
     public static final String DERBY_FOLDER = "data/derby-data";
+
+    /** A mark among the saved variables, whose format has no other place for it. */
+    private static final String OFFLINE = "CATAMARAN_OFFLINE_UPGRADE";
+
+    /** The reading of a cluster's server, marked for an offline upgrade if this is one. */
+    public static ProcessSettings forUpgrade(ProcessSettings process, boolean offline) {
+        Map<String, String> environment = new TreeMap<>(process.environment());
+        environment.put(OFFLINE, "true");
+        return offline
+                ? new ProcessSettings(
+                        process.version(), process.files(), process.command(), environment)
+                : process;
+    }
+
+    /** Whether all servers of the cluster stop before the target starts. */
+    public boolean offline() {
+        return process.filter(read -> read.environment().containsKey(OFFLINE)).isPresent();
+    }
 
     /** The settings of a server of unknown version, whose process was not read. */
     public DatabaseSettings(NacosProperties properties, boolean hasDerbyData) {
@@ -199,6 +218,7 @@ public record DatabaseSettings(
     /** Whether another Nacos follows that process at once, with no member in between. */
     public boolean direct() {
         return standalone()
+                || offline()
                 || process.filter(read -> read.version().matches("[23]\\..*")).isPresent();
     }
 
@@ -234,7 +254,7 @@ public record DatabaseSettings(
 
     /** What to do about a home that is {@link #embedded}. */
     public static String embeddedRemedy(Object home) {
-        return "To leave Derby, "
+        return "With Derby, "
                 + DerbyRemedy.TEXT
                 + ". If the configuration of %s is in MySQL already, set spring.datasource.platform=mysql and db.url.0 in conf/application.properties."
                         .formatted(home);

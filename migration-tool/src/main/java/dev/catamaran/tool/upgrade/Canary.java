@@ -24,6 +24,9 @@ public record Canary(Kind kind, int number, boolean ofWatcher) {
     /** The gate's persistent canary of the first node. */
     public static final Canary FIRST = new Canary(Kind.PERSISTENT, 1, false);
 
+    /** The config whose history dates each reading of the content. */
+    public static final Canary FIRST_CONFIG = new Canary(Kind.CONFIG, 1, false);
+
     /** What is written. */
     public enum Kind {
         PERSISTENT,

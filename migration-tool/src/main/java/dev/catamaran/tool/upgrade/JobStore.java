@@ -4,7 +4,9 @@ import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.tool.upgrade.plan.Baseline;
 import dev.catamaran.tool.upgrade.watch.Event;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** What one job keeps across a kill of its driver. A save is durable when it returns. */
 public interface JobStore {
@@ -33,6 +35,12 @@ public interface JobStore {
     void saveCarried(RegistryTable records, String source) throws IOException;
 
     Optional<RegistryTable> carried() throws IOException;
+
+    /**
+     * Merges the raft groups that these stopped servers have packed, and returns the persistent
+     * instances in the result.
+     */
+    Set<String> mergePacked(List<String> addresses, boolean withConfigs) throws IOException;
 
     /** Adds to the timeline, which need not survive a power cut. */
     void append(Event event) throws IOException;

@@ -34,6 +34,8 @@ public enum Mark {
     TARGET_STARTED("target started", Scope.STEP),
     /** The target of an undo has served clients, and shows all that the old server had. */
     UNDO_KEEPS_WRITES("undo carries", Scope.STEP),
+    /** Clients may have reached the target of an offline upgrade. */
+    REACHABLE("reachable", Scope.STEP),
 
     /** When all Nacos servers will have found the new raft leader. */
     LEADER_KNOWN_AT("leader known at", Scope.ACTIONS),

@@ -146,4 +146,14 @@ public interface PlatformInspector {
     default Map<String, Set<String>> databaseColumns() throws IOException, InterruptedException {
         throw new IOException("this platform cannot read the database");
     }
+
+    /** The release that a node ran when the check saved its settings. */
+    default Optional<String> savedRelease(String address) throws IOException, InterruptedException {
+        return Optional.empty();
+    }
+
+    /** Whether commands for different nodes may run at the same time. */
+    default boolean runsCommandsSideBySide() {
+        return false;
+    }
 }

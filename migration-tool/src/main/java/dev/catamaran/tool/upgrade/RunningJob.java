@@ -279,11 +279,22 @@ public final class RunningJob implements TemporarySettings.Journal {
     /** The same at every node, side by side where each has a machine of its own. */
     public void onceAtEveryNode(CommandName name)
             throws IOException, StepFailedException, InterruptedException {
+        onceAtEveryNode(name, platform.inspector().hasSeparateMachines());
+    }
+
+    /** The same during an outage, which is shorter even where the nodes share a machine. */
+    public void onceAtAllNodesTogether(CommandName name)
+            throws IOException, StepFailedException, InterruptedException {
+        onceAtEveryNode(name, platform.inspector().runsCommandsSideBySide() && !name.isHook());
+    }
+
+    private void onceAtEveryNode(CommandName name, boolean sideBySide)
+            throws IOException, StepFailedException, InterruptedException {
         List<String> left =
                 observer.addresses().stream()
                         .filter(node -> observer.file().has(name) && !hasRun(name, node))
                         .toList();
-        if (left.size() < 2 || !platform.inspector().hasSeparateMachines()) {
+        if (left.size() < 2 || !sideBySide) {
             for (String node : left) {
                 once(name, node);
             }

@@ -31,6 +31,9 @@ public record Saved<T>(String file, Class<T> type) {
     /** The configs that existed before the last stop. */
     public static final Saved<ConfigKey[]> CONFIGS = new Saved<>("configs.json", ConfigKey[].class);
 
+    /** The persistent instances on which the servers of an offline upgrade start. */
+    public static final Saved<String[]> CONVERTED = new Saved<>("converted.json", String[].class);
+
     /** The ephemeral instances to register again after a stop of all servers. */
     public static final Saved<InstanceRecord[]> INSTANCES =
             new Saved<>("instances.json", InstanceRecord[].class);

@@ -20,6 +20,8 @@ public interface TrafficControl {
         EVERYONE,
         /** Other servers and the driver. Clients keep the connections that they have. */
         PEERS,
+        /** As {@link #PEERS}, but clients lose their connections too. */
+        ONLY_PEERS,
         /** As {@link #PEERS}, but other servers cannot open gRPC connections. Raft goes on. */
         HTTP_PEERS,
         /** Only the driver reaches the HTTP port. Raft and gRPC between servers go on. */

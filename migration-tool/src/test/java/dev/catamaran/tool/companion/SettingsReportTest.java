@@ -324,6 +324,30 @@ class SettingsReportTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"true, ''", "false, tls"})
+    void anOfflineUpgradeKeepsDerbyAPluginAndTlsThatAcceptsPlainConnections(
+            boolean compatibility, String refusal) throws Exception {
+        String properties =
+                """
+                nacos.core.auth.system.type=oidc
+                nacos.remote.server.rpc.tls.enableTls=true
+                nacos.remote.server.rpc.tls.compatibility=%s
+                """;
+        ProcessSettings process =
+                DatabaseSettings.forUpgrade(
+                        process(properties.formatted(compatibility), "-DembeddedStorage=true", ""),
+                        true);
+
+        assertThat(report(process, "2.5.2").findings())
+                .map(Finding::check)
+                .containsExactlyElementsOf(refusal.lines().toList());
+        CarriedSettings carried = new CarriedSettings(DatabaseSettings.of(process));
+        assertThat(carried.options()).contains("-DembeddedStorage=true");
+        assertThat(carried.properties())
+                .containsEntry("nacos.remote.server.rpc.tls.enableTls", "true");
+    }
+
+    @ParameterizedTest
     @CsvSource({
         "'\"\"', '', false",
         "derby, '', false",

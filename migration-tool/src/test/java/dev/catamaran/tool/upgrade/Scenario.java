@@ -32,6 +32,9 @@ public record Scenario(String setup, Way way, Direction direction, String from, 
         return lines.stream()
                 .skip(1)
                 .map(row -> of(name -> row.get(header.indexOf(name))))
+                // the fake platforms hold no raft data to convert; OfflineTest simulates the
+                // actions
+                .filter(row -> row.way() != Way.OFFLINE)
                 .distinct()
                 .toList();
     }

@@ -25,7 +25,7 @@ class ScenarioTableTest {
                             "docker",
                             "compose",
                             "kubernetes")) {
-                Stream.of(Way.values())
+                Stream.of(Way.STAGED, Way.ROLLING, Way.SINGLE)
                         .forEach(way -> expected.add(List.of(setup, way, direction)));
                 expected.add(List.of(setup, Way.ROLLING, Direction.RESTART));
             }

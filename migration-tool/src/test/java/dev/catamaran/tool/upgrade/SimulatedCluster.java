@@ -181,7 +181,7 @@ final class SimulatedCluster implements ClusterClient, Platform, PlatformInspect
     private long companionAnswersAtMs;
     private Phase afterFence = Phase.LEGACY;
     private RegistryTable packed = RegistryTable.EMPTY;
-    private boolean coldStart;
+    boolean coldStart;
     private final List<Runnable> repeated = new ArrayList<>();
     private long watchedMs;
 
@@ -809,7 +809,7 @@ final class SimulatedCluster implements ClusterClient, Platform, PlatformInspect
 
     void stop(Machine machine) {
         restarts.stops(machine);
-        if (answers(machine)) {
+        if (answers(machine) && !swaps.offline) {
             boolean alone = answering().size() < machines.size();
             forbid(alone && !mayStopAll, "a second server was stopped");
             forbid(alone && phase != Phase.LEGACY, "members were stopped outside LEGACY");

@@ -155,7 +155,9 @@ final class SimulatedRestarts implements RestartClient, TrafficControl {
 
     void stops(Machine machine) {
         String address = machine.address;
-        if (nacosServers().contains(address) && cluster.machines.size() > 1) {
+        if (nacosServers().contains(address)
+                && cluster.machines.size() > 1
+                && !cluster.swaps.offline) {
             cluster.forbid(
                     machine == cluster.leader && !anyAcknowledgesRefusals(),
                     "a leader was stopped");
@@ -177,6 +179,7 @@ final class SimulatedRestarts implements RestartClient, TrafficControl {
 
     void starts(Machine machine) {
         if (machine.version.startsWith("2.0.")
+                && !cluster.swaps.offline
                 && cluster.machines.stream().anyMatch(one -> one.version.startsWith("2.5."))) {
             lackingReports.add(machine.address);
         }

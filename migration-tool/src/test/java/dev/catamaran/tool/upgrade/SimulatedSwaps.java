@@ -10,12 +10,14 @@ import dev.catamaran.tool.upgrade.plan.Software;
 import dev.catamaran.tool.upgrade.plan.Step;
 import dev.catamaran.tool.upgrade.plan.Stores;
 import java.io.IOException;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 
 /** What the rolling and the single way add to a {@link SimulatedCluster}. */
 final class SimulatedSwaps implements SwapClient {
@@ -49,6 +51,14 @@ final class SimulatedSwaps implements SwapClient {
 
     private final Map<String, Home> homes = new HashMap<>();
 
+    boolean offline;
+
+    /** The node whose later release never opens its port. */
+    String hangingNode = "";
+
+    private final Map<String, RegistryTable> packed = new HashMap<>();
+    private RegistryTable merged = RegistryTable.EMPTY;
+
     SimulatedSwaps(SimulatedCluster cluster) {
         this.cluster = cluster;
     }
@@ -69,7 +79,66 @@ final class SimulatedSwaps implements SwapClient {
         }
     }
 
+    /** Clients only add instances, so the newest copy is the largest. */
+    Set<String> merge(List<String> addresses) {
+        merged =
+                addresses.stream()
+                        .map(packed::get)
+                        .max(Comparator.comparing(RegistryTable::instanceCount))
+                        .orElseThrow();
+        return merged.entries().values().stream()
+                .flatMap(entry -> entry.instances().keySet().stream())
+                .map(Object::toString)
+                .collect(Collectors.toSet());
+    }
+
+    private void applyOffline(CommandName name, SimulatedCluster.Machine machine, Step step) {
+        Home home = homes.get(machine.address);
+        if (name.key().matches("(pack|prepare|return|put)-.*")) {
+            cluster.machines.forEach(cluster::stopped);
+        }
+        switch (name) {
+            case STOP_OLD, STOP_NEW -> cluster.stop(machine);
+            case PACK_OLD ->
+                    packed.put(machine.address, home == null ? machine.records : home.records());
+            case PACK_NEW -> packed.put(machine.address, machine.records);
+            case PREPARE_NEW -> {
+                homes.putIfAbsent(
+                        machine.address, new Home(machine.version, machine.records, step.to()));
+                machine.records = merged;
+            }
+            case RETURN_PACKED ->
+                    homes.computeIfPresent(
+                            machine.address,
+                            (any, old) -> new Home(old.release(), merged, old.copiedFor()));
+            case PUT_BACK -> {
+                if (homes.remove(machine.address) != null) {
+                    machine.records = home.records();
+                    machine.version = home.release();
+                }
+            }
+            case START_NEW, START_OLD -> {
+                boolean isNew = name == CommandName.START_NEW;
+                cluster.forbid(
+                        homes.size() != (isNew ? cluster.machines.size() : 0),
+                        "a server started before all had their data");
+                if (machine.process == Software.NONE) {
+                    machine.version = isNew ? step.to() : machine.version;
+                    machine.hangsAtStart = isNew && machine.address.equals(hangingNode);
+                    // each keeps its raft log, or all have the same snapshot
+                    cluster.coldStart = false;
+                    cluster.launch(machine, software(machine.version));
+                }
+            }
+            default -> throw new AssertionError(name);
+        }
+    }
+
     void apply(CommandName name, SimulatedCluster.Machine machine, Step step) {
+        if (offline) {
+            applyOffline(name, machine, step);
+            return;
+        }
         boolean single = cluster.machines.size() == 1;
         Home home = homes.get(machine.address);
         switch (name) {

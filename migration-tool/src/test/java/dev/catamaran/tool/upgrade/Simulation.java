@@ -170,7 +170,9 @@ public final class Simulation implements JobStore {
                             file.commands(),
                             undoesHarm,
                             Optional.empty(),
-                            size == 1 ? Way.SINGLE : Way.ROLLING,
+                            size == 1
+                                    ? Way.SINGLE
+                                    : cluster.swaps.offline ? Way.OFFLINE : Way.ROLLING,
                             List.of(),
                             true,
                             true,
@@ -193,6 +195,11 @@ public final class Simulation implements JobStore {
     @Override
     public Optional<RegistryTable> carried() {
         return carried;
+    }
+
+    @Override
+    public Set<String> mergePacked(List<String> addresses, boolean withConfigs) {
+        return cluster.swaps.merge(addresses);
     }
 
     private interface Verb {

@@ -142,6 +142,11 @@ abstract class ClusterRun {
     /** Gives every server {@link #CHANGED_SETTING} for its next start. */
     abstract void changeSetting() throws IOException;
 
+    /** Stops all servers, and starts them again, as an operator would without Catamaran. */
+    void stopAndStart() throws IOException {
+        throw new UnsupportedOperationException(row + " has no plain stop and start");
+    }
+
     /** The platform's checks and faults, once the file is written. */
     void beforeUpgrade() throws IOException {}
 
@@ -251,6 +256,9 @@ abstract class ClusterRun {
     void initWith(List<String> options) throws IOException {
         List<String> command = new ArrayList<>(List.of("upgrade", "init"));
         command.addAll(options);
+        if (row.isOffline()) {
+            command.add("--offline");
+        }
         plugins(row.to()).forEach(jar -> command.add("--plugin=" + jar));
         if (row.value("via").isPresent()) {
             command.add("--via=" + artifact(row.value("via").get()));
@@ -315,7 +323,8 @@ abstract class ClusterRun {
         }
         probedInJraft = false;
         long from = System.currentTimeMillis();
-        if (row.has("kill")) {
+        boolean kills = row.has("kill") && !row.isOffline();
+        if (kills) {
             killDriver();
         }
         if (row.has(LostJournal.OPTION)) {
@@ -352,8 +361,7 @@ abstract class ClusterRun {
         long tookMs = System.currentTimeMillis() - from;
         softly.assertThat(probedInJraft).as("probed in JRAFT").isEqualTo(row.isStaged());
         softly.assertThat(output.contains("undoing")).as("a step was undone").isFalse();
-        if (row.has("kill")
-                || (row.pausedBy().isPresent() && !row.direction().equals("rollback"))) {
+        if (kills || (row.pausedBy().isPresent() && !row.direction().equals("rollback"))) {
             softly.assertThat(output).contains("resuming job");
         }
         assertRelease(release);
@@ -413,7 +421,7 @@ abstract class ClusterRun {
         if (row.isStaged()) {
             return ifStaged;
         }
-        return row.isSingle() ? Judge.Period.SINGLE : Judge.Period.ROLL;
+        return row.isSingle() || row.isOffline() ? Judge.Period.SINGLE : Judge.Period.ROLL;
     }
 
     /** Runs a command until its output matches, and loses the driver with its journal. */
@@ -424,6 +432,12 @@ abstract class ClusterRun {
 
     /** Kills the driver while a server is stopped, or in a roll while it holds pushes. */
     void killDriver() throws IOException {
+        if (row.isOffline()) {
+            driver.killWhen(output -> output.contains("prepare-new"), "upgrade", FILE, "--yes");
+            softly.assertThat(driver.expect(0, "upgrade", FILE, "--yes").text())
+                    .contains("resuming job");
+            return;
+        }
         driver.killWhen(
                 Pattern.compile(
                                 row.isStaged()
@@ -482,7 +496,10 @@ abstract class ClusterRun {
                         earlier.addAll(found);
                     } else if (!output.contains("undoing")) {
                         for (ProcessHandle server : found) {
-                            if (!earlier.contains(server) && server.destroyForcibly()) {
+                            // an offline upgrade starts all servers together, and only one fails
+                            if (!earlier.contains(server)
+                                    && !(row.isOffline() && killed.get() < Recording.NEVER)
+                                    && server.destroyForcibly()) {
                                 killed.compareAndSet(Recording.NEVER, System.currentTimeMillis());
                             }
                         }

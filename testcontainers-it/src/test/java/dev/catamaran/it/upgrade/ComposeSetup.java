@@ -49,6 +49,13 @@ final class ComposeSetup extends ContainerSetup {
     }
 
     @Override
+    void stopAndStart() throws IOException {
+        node.shell(
+                "docker restart -t 3 nacos1 & docker restart -t 3 nacos2 & docker restart -t 3"
+                        + " nacos3; wait");
+    }
+
+    @Override
     String upgrade(String release) throws IOException {
         String output = super.upgrade(release);
         // checked here, because a scenario may end with a rollback

@@ -72,7 +72,15 @@ abstract class ContainerSetup extends ClusterRun {
                 "OPTIONS",
                 Stream.concat(
                                 Stream.of(row.way(), row.direction()),
-                                Stream.of("small", "hostile", "handover", "argo").filter(row::has))
+                                Stream.of(
+                                                "small",
+                                                "hostile",
+                                                "handover",
+                                                "argo",
+                                                "ordered",
+                                                "no-claims",
+                                                "storage=derby")
+                                        .filter(row::has))
                         .collect(Collectors.joining(" ")));
         variables.put("SETTINGS", String.join(" ", row.settings()));
         variables.put("NACOS_DOCKER", Supplies.path("catamaran.it.nacos-docker", "").toString());

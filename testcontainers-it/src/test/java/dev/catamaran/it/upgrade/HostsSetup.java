@@ -43,7 +43,10 @@ final class HostsSetup extends ClusterRun {
         hosts = new Hosts(folder.resolve("hosts"));
         access = new HostsAccess(this);
         oldServers = new HostsProcesses(hosts);
-        numbers = row.isSingle() ? List.of(1) : Hosts.NUMBERS;
+        numbers =
+                Hosts.NUMBERS.subList(
+                        0,
+                        row.isSingle() ? 1 : row.value("servers").map(Integer::parseInt).orElse(3));
         inPlace = row.setup().equals("hosts-in-place");
         options.addAll(
                 List.of(
@@ -60,7 +63,14 @@ final class HostsSetup extends ClusterRun {
         for (String option : row.options()) {
             switch (option.split("=", -1)[0]) {
                 case "aged", "hardened" -> options.add(option + "=yes");
-                case "logins", "start", "storage", "timezone", "filter", "nginx", "access" ->
+                case "servers",
+                        "logins",
+                        "start",
+                        "storage",
+                        "timezone",
+                        "filter",
+                        "nginx",
+                        "access" ->
                         options.add(option);
                 case "earlier" ->
                         options.add(
@@ -164,8 +174,17 @@ final class HostsSetup extends ClusterRun {
     }
 
     @Override
+    void stopAndStart() throws IOException {
+        for (int host : numbers) {
+            hosts.on(
+                    host,
+                    "systemctl restart --no-block " + (inPlace ? "nacos" : "nacos-" + row.to()));
+        }
+    }
+
+    @Override
     void undo() throws IOException {
-        if (!inPlace || row.isSingle()) {
+        if (!inPlace || row.isSingle() || row.isOffline()) {
             super.undo();
         } else {
             if (row.isStaged()) {

@@ -302,14 +302,16 @@ final class KubernetesSetup extends ContainerSetup {
                 driver.expect(
                         0,
                         when(
-                                "catamaran-2: .*start-catamaran (nacos-\\d)",
+                                row.isOffline()
+                                        ? "prepare-new (nacos-\\d)"
+                                        : "catamaran-2: .*start-catamaran (nacos-\\d)",
                                 "kubectl delete pod -l job-name=nacos-upgrade --force"
                                         + " --grace-period=0",
                                 done),
                         "upgrade",
                         FILE,
                         "--until",
-                        "catamaran-2");
+                        row.isOffline() ? "compare" : "catamaran-2");
         softly.assertThat(ended.text()).as("the second pod's progress").contains("resuming job");
     }
 

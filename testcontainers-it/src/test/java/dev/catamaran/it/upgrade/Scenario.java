@@ -29,22 +29,22 @@ public record Scenario(
     static final String SELECTION = "catamaran.it.scenarios";
 
     private static final String COMMON_OPTIONS =
-            "stock|heavy|http-only|no-miss|paused-job|paused-by-0.[34].0|killed-in-0.[45].0|lost-journal|secure|small|no-filter|default-settle|check|hooks|kill|via=.+";
+            "stock|heavy|http-only|no-miss|paused-job|paused-by-0.[34].0|killed-in-0.[45].0|lost-journal|secure|small|no-filter|default-settle|check|hooks|kill|failing|via=.+";
     private static final String HOST_OPTIONS =
-            "aged|hardened|old-bash|old-file|faults|aftermath|same-database|new-secrets|interrupted|restart|(logins|start|storage|timezone|filter|earlier|nginx|access)=.+";
+            "aged|hardened|old-bash|old-file|faults|aftermath|same-database|new-secrets|interrupted|restart|(servers|logins|start|storage|timezone|filter|earlier|nginx|access)=.+";
 
     public Scenario {
         String platformOptions =
                 switch (setup) {
                     case "hosts-in-place", "hosts-separate" -> HOST_OPTIONS;
                     case "docker" -> "final-files|example=hosts";
-                    case "compose" -> "final-files|handover|example=cluster-hostname";
+                    case "compose" -> "final-files|handover|example=cluster-(hostname|embedded)";
                     case "kubernetes" ->
-                            "final-files|handover|argo|faults|cluster-ip|hostile|example=(quick-start|deployment|actuator|operator)";
+                            "final-files|handover|argo|faults|cluster-ip|hostile|ordered|no-claims|storage=derby|example=(quick-start|deployment|actuator|operator)";
                     case "commands" -> "";
                     default -> throw new IllegalArgumentException(id + ": unknown set-up " + setup);
                 };
-        require(id, way, "staged|rolling|single");
+        require(id, way, "staged|rolling|single|offline");
         require(id, direction, "forward|undo|rollback|restart");
         for (String option : options) {
             require(id, option, COMMON_OPTIONS + "|" + platformOptions);
@@ -124,6 +124,10 @@ public record Scenario(
 
     boolean isSingle() {
         return way.equals("single");
+    }
+
+    boolean isOffline() {
+        return way.equals("offline");
     }
 
     boolean hasNginx() {

@@ -52,6 +52,8 @@ class ScenarioIT {
                         new InterruptedRoll((HostsSetup) run).play();
                     } else if (row.direction().equals("restart")) {
                         run.restart();
+                    } else if (row.isOffline()) {
+                        new OfflineScenario(run).play();
                     } else if (row.isSingle()) {
                         new SingleServerScenario(run, row).play();
                     } else {

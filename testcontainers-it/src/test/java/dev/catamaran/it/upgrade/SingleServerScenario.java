@@ -51,7 +51,7 @@ record SingleServerScenario(ClusterRun run, Scenario row) {
             done
             """;
 
-    private String shell(String script) throws IOException {
+    String shell(String script) throws IOException {
         ProcessBuilder bash =
                 run.asOperator(
                         List.of("bash", "-ec", CALL.formatted(run.servers().get(0)) + script));
@@ -59,13 +59,23 @@ record SingleServerScenario(ClusterRun run, Scenario row) {
         return Hosts.execute(bash);
     }
 
-    void play() throws IOException {
+    /** Writes history, a beta and more, and returns what {@link #read} must show from then on. */
+    String seed() throws IOException {
         shell(SEED);
-        String kept = shell(READ);
+        String kept = read();
         run.softly
                 .assertThat(kept)
                 .contains("beta-value", Logins.APPLICATION)
                 .doesNotStartWith("0");
+        return kept;
+    }
+
+    String read() throws IOException {
+        return shell(READ);
+    }
+
+    void play() throws IOException {
+        String kept = seed();
         if (row.pausedBy().isPresent()) {
             // that release takes "prove" for the subcommand of this name
             run.pauseReleasedJob("backup");

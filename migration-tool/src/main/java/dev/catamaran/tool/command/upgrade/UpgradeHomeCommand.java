@@ -3,11 +3,14 @@ package dev.catamaran.tool.command.upgrade;
 import dev.catamaran.tool.command.common.ExitCodes;
 import dev.catamaran.tool.command.common.Refusals;
 import dev.catamaran.tool.command.common.Replies;
+import dev.catamaran.tool.companion.JavaTimeZone;
 import dev.catamaran.tool.companion.SuccessorSettings;
+import dev.catamaran.tool.derby.DerbySnapshot.Reader;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.model.Refusal;
 import dev.catamaran.tool.records.ExportFile;
 import dev.catamaran.tool.records.RecordSet;
+import dev.catamaran.tool.upgrade.home.ClusterData;
 import dev.catamaran.tool.upgrade.home.DataCopy;
 import dev.catamaran.tool.upgrade.home.RecordReturn;
 import dev.catamaran.tool.upgrade.home.StoppedHome;
@@ -15,11 +18,15 @@ import java.io.BufferedOutputStream;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -48,6 +55,9 @@ import picocli.CommandLine.Spec;
             "put-back          returns the data that set-aside has kept",
             "return-derby      gives the old data the Derby database of the later release",
             "return-records    gives the old data the persistent records of the later release",
+            "pack-old          writes a cluster server's converted data to standard output",
+            "pack-new          does the same with the later release's data, for a rollback",
+            "return-packed     gives the old data that output, from standard input",
             "for-nacos1        moves Catamaran's state and the raft logs aside",
             "pack              writes the 1.x records to standard output",
             "unpack            replaces them with those from standard input"
@@ -74,6 +84,9 @@ final class UpgradeHomeCommand implements Callable<Integer> {
                     "put-back",
                     "return-derby",
                     "return-records",
+                    "pack-old",
+                    "pack-new",
+                    "return-packed",
                     "for-nacos1",
                     "pack",
                     "unpack");
@@ -123,7 +136,28 @@ final class UpgradeHomeCommand implements Callable<Integer> {
                             + " release.")
     private String release = "";
 
-    @Option(names = "--json", description = "Print the outcome as JSON; not with pack.")
+    @Option(
+            names = "--members",
+            paramLabel = "HOST:PORT",
+            split = ",",
+            description =
+                    "With pack-old and pack-new: all servers of the cluster. With set-aside, it"
+                            + " says that their converted data is on standard input.")
+    private List<String> members = new ArrayList<>();
+
+    @Option(
+            names = "--zone",
+            paramLabel = "ZONE",
+            description = "With pack-old and pack-new: the server's time zone, if it is another.")
+    private @Nullable ZoneId zone;
+
+    @Option(
+            names = "--earlier",
+            paramLabel = "VERSION",
+            description = "With pack-new: the release that returns.")
+    private String earlier = "";
+
+    @Option(names = "--json", description = "Print the outcome as JSON; not with the packs.")
     private boolean json;
 
     @Override
@@ -136,10 +170,9 @@ final class UpgradeHomeCommand implements Callable<Integer> {
                             + String.join(", ", ACTIONS));
         }
         try {
-            if (action.equals("pack")) {
+            if (action.startsWith("pack")) {
                 // not System.out, which hides a failed write
-                StoppedHome.at(home)
-                        .pack(new BufferedOutputStream(new FileOutputStream(FileDescriptor.out)));
+                pack(new BufferedOutputStream(new FileOutputStream(FileDescriptor.out)));
                 return ExitCodes.DONE;
             }
             return new Replies(spec, json).done(change().lines().toList(), List.of());
@@ -148,7 +181,44 @@ final class UpgradeHomeCommand implements Callable<Integer> {
         }
     }
 
+    private void pack(OutputStream out) throws IOException, Refusal {
+        StoppedHome stopped = StoppedHome.at(home);
+        if (action.equals("pack")) {
+            stopped.pack(out);
+            return;
+        }
+        List<String> voters =
+                members.stream()
+                        .flatMap(one -> Member.parse(one).stream())
+                        .map(Member::raft)
+                        .toList();
+        if (voters.isEmpty() || voters.size() < members.size()) {
+            throw wrong(action + " needs --members HOST:PORT,...");
+        }
+        Reader back = earlier.matches("(1|2\\.[0-4])\\..*") ? Reader.BEFORE_2_5 : Reader.EARLIER;
+        boolean isOld = action.equals("pack-old");
+        new ClusterData(
+                        voters,
+                        zone != null ? zone : JavaTimeZone.ofSaved(System.getenv()),
+                        isOld ? Reader.LATER : back)
+                .pack(
+                        isOld ? oldData() : home.resolve("data"),
+                        UpgradeHomeCommand::exportOnInput,
+                        Files.createTempDirectory("catamaran-pack"),
+                        out);
+    }
+
+    /** The earlier release's data, which set-aside may have moved. */
+    private Path oldData() {
+        Path kept = DataCopy.kept(home.resolve("data"), release);
+        return Files.isDirectory(kept) ? kept : home.resolve("data");
+    }
+
     private String change() throws IOException, Refusal {
+        if (action.equals("return-packed")) {
+            StoppedHome.at(home);
+            return RecordReturn.ofCluster(System.in, oldData());
+        }
         if (action.equals("for-nacos2")) {
             if (nacos == null || Member.parse(address).isEmpty()) {
                 throw wrong("for-nacos2 needs --nacos DIR and --address HOST:PORT");
@@ -217,7 +287,8 @@ final class UpgradeHomeCommand implements Callable<Integer> {
                 ? DataCopy.back(data, release)
                 : new DataCopy(
                                 Member.parse(address).stream().mapToInt(Member::port).findAny(),
-                                UpgradeHomeCommand::exportOnInput)
+                                UpgradeHomeCommand::exportOnInput,
+                                Optional.of(System.in).filter(in -> !members.isEmpty()))
                         .inPlace(data, release);
     }
 

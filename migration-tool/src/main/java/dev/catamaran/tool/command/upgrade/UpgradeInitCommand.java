@@ -135,6 +135,13 @@ final class UpgradeInitCommand implements Callable<Integer> {
             description = "The file to write, which must not exist; default upgrade.yaml.")
     private Path out = Path.of("upgrade.yaml");
 
+    @Option(
+            names = "--offline",
+            description =
+                    "Stop all servers at once, for a maintenance window. This also upgrades two"
+                            + " servers, and a cluster on Derby.")
+    private boolean offline;
+
     @Option(names = "--json", description = "Print the outcome as JSON.")
     private boolean json;
 
@@ -237,6 +244,9 @@ final class UpgradeInitCommand implements Callable<Integer> {
         if (ssh != null && !ssh.matches("\\w[\\w.-]*")) {
             throw wrong("--ssh takes a user's name alone; the hosts come from the member list");
         }
+        if (offline && then != null) {
+            throw wrong("--offline goes straight to any target. Name that, without --then");
+        }
         NewFile file;
         try {
             file =
@@ -318,7 +328,7 @@ final class UpgradeInitCommand implements Callable<Integer> {
 
         Listing cluster = list(address, credentials, findings);
         List<Member> members = cluster.members();
-        Way way = Way.of(members.size(), cluster.version());
+        Way way = Way.of(members.size(), cluster.version(), offline);
         if (!cluster.version().isEmpty()) {
             if (nacos2 == null && way != Way.STAGED) {
                 findings.add(
@@ -380,7 +390,8 @@ final class UpgradeInitCommand implements Callable<Integer> {
                     Optional.ofNullable(namespace),
                     image,
                     nacos2Image,
-                    via);
+                    via,
+                    offline);
         }
         for (Path file : composeFiles) {
             if (!Files.isRegularFile(file)) {
@@ -391,7 +402,12 @@ final class UpgradeInitCommand implements Callable<Integer> {
         List<Path> files =
                 composeFiles.stream().map(one -> one.toAbsolutePath().normalize()).toList();
         return new ComposeInit(
-                DockerEngine.local(CommandProcess.WITHOUT_JOB), files, image, nacos2Image, via);
+                DockerEngine.local(CommandProcess.WITHOUT_JOB),
+                files,
+                image,
+                nacos2Image,
+                via,
+                offline);
     }
 
     private NewFile.Source docker(String catamaranImage, String targetImage) {
@@ -417,7 +433,8 @@ final class UpgradeInitCommand implements Callable<Integer> {
                 Optional.ofNullable(sshConfig),
                 catamaranImage,
                 targetImage,
-                via);
+                via,
+                offline);
     }
 
     private ParameterException wrong(String message) {
@@ -463,8 +480,7 @@ final class UpgradeInitCommand implements Callable<Integer> {
         }
     }
 
-    private static List<Member> parse(
-            Set<String> listed, boolean standalone, List<Finding> findings) {
+    private List<Member> parse(Set<String> listed, boolean standalone, List<Finding> findings) {
         List<Member> members =
                 listed.stream()
                         .flatMap(entry -> Member.parse(entry).stream())
@@ -477,14 +493,8 @@ final class UpgradeInitCommand implements Callable<Integer> {
                             "member-list",
                             "the member list has an entry that is not HOST:PORT",
                             "correct cluster.conf first"));
-        } else if (members.size() < 3 && !(standalone && members.size() == 1)) {
-            findings.add(
-                    new Finding(
-                            "",
-                            "too-few-servers",
-                            "the cluster has %d of the three servers that it needs to go on while one is replaced"
-                                    .formatted(members.size()),
-                            "see catamaran plan for other strategies"));
+        } else if (members.size() < (offline ? 2 : 3) && !(standalone && members.size() == 1)) {
+            findings.add(Finding.tooFewServers(members.size()));
         }
         return members;
     }

@@ -89,6 +89,10 @@ final class UpgradeOptions {
                     source, file.onward().orElseThrow(), admin, token, cluster, printer, accepted);
         }
 
+        Session forRestart() {
+            return new Session(source, file.forRestart(), admin, token, cluster, printer, accepted);
+        }
+
         /** The session of the job that is due, given the target of any unfinished one. */
         Session current(Optional<String> unfinishedTarget) {
             if (file.then().isEmpty()) {

@@ -117,7 +117,12 @@ final class UpgradeRun {
         try (UpgradeOptions.Session session = common.open(verb)) {
             return JobLauncher.isNeeded(session.file())
                     ? launch(session, verb, goal)
-                    : drive(session, verb, goal);
+                    : drive(
+                            goal == Goal.UPGRADE || goal == Goal.ROLLBACK
+                                    ? session
+                                    : session.forRestart(),
+                            verb,
+                            goal);
         }
     }
 
@@ -229,7 +234,7 @@ final class UpgradeRun {
                     && unfinished.isEmpty()
                     && progress.steps().get(0).kind() == Step.Kind.RETURN
                     && inherited.flatMap(InheritedJob::job).isEmpty()
-                    && session.file().way() == Way.SINGLE) {
+                    && session.file().way().hasOutage()) {
                 requireWayBack(session, platform, progress.target());
             }
             List<Step> steps = steps(progress, verb);

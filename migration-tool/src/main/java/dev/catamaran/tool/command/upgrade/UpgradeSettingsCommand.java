@@ -82,6 +82,9 @@ final class UpgradeSettingsCommand implements Callable<Integer> {
             description = "The key of the digests in the JSON, by which nodes can be compared.")
     private String salt = "";
 
+    @Option(names = "--offline", description = "With --pid: all servers will stop together.")
+    private boolean offline;
+
     @Option(names = "--json", description = "Print the result as one line of JSON.")
     private boolean json;
 
@@ -117,7 +120,8 @@ final class UpgradeSettingsCommand implements Callable<Integer> {
                     ? DatabaseSettings.read(home, System.getenv())
                     : DatabaseSettings.saved(save);
         }
-        ProcessSettings process = RunningServer.read(home, pid);
+        ProcessSettings process =
+                DatabaseSettings.forUpgrade(RunningServer.read(home, pid), offline);
         if (save != null) {
             PrivateFile.replace(save, process.toJson());
         }

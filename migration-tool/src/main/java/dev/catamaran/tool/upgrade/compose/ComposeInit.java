@@ -30,7 +30,12 @@ import java.util.stream.Stream;
  * @param via the images of the releases that a roll passes
  */
 public record ComposeInit(
-        DockerEngine engine, List<Path> files, String image, String nacos2Image, List<String> via)
+        DockerEngine engine,
+        List<Path> files,
+        String image,
+        String nacos2Image,
+        List<String> via,
+        boolean offline)
         implements NewFile.Source {
 
     @Override
@@ -59,7 +64,7 @@ public record ComposeInit(
         String companion = "nacos-companion:" + member(nodes.get(0)).port();
         return head(model.project(), services)
                 + new ComposeCheck(engine, compose, model)
-                        .forNewFile(nodes, companion, via, findings);
+                        .forNewFile(nodes, companion, via, offline, findings);
     }
 
     /** The project may have been named by {@code -p}, which only its containers tell. */
@@ -118,11 +123,11 @@ public record ComposeInit(
             findings.add(ContainerSettings.ownBuild("", "the container " + ownBuild.get()));
             return Map.of();
         }
-        if (lists.size() != 1 || lists.get(0).size() < 3) {
+        if (lists.size() != 1 || lists.get(0).size() < 2) {
             String evidence =
                     lists.size() > 1
                             ? "the containers differ in NACOS_SERVERS"
-                            : "no running container of the project %s lists three or more servers in NACOS_SERVERS"
+                            : "no running container of the project %s lists two or more servers in NACOS_SERVERS"
                                     .formatted(project);
             String remedy =
                     "name the Compose file of one running cluster, or of one server with"

@@ -135,20 +135,25 @@ public final class ComposePlatform extends EnginePlatform {
     @Override
     protected void create(Request request, ServerRole server, boolean start)
             throws IOException, StepFailedException, InterruptedException {
-        List<String> project =
-                switch (server) {
-                    case NACOS1 -> workspace.compose(Stage.NACOS1);
-                    case MEMBER -> workspace.compose(Stage.CATAMARAN);
-                    case NACOS2 -> workspace.compose(Stage.NACOS2);
-                    case OLD ->
-                            releases().imageOf(request.from()).isPresent()
-                                    ? release(request.from())
-                                    : workspace.compose(Stage.OLD);
-                    case NEW -> release(request.to());
-                    case SAME -> projectOf(existing(request.address()));
-                    case COMPANION -> workspace.composeHelpers(name(file.addresses().get(0)));
-                };
-        up(request, project, start ? "--detach" : "--no-start", name(request.address()));
+        String mode = start ? "--detach" : "--no-start";
+        up(request, project(request, server), mode, name(request.address()));
+    }
+
+    /** Writes the files of a server's project, which several threads may ask for at once. */
+    private synchronized List<String> project(Request request, ServerRole server)
+            throws IOException, InterruptedException {
+        return switch (server) {
+            case NACOS1 -> workspace.compose(Stage.NACOS1);
+            case MEMBER -> workspace.compose(Stage.CATAMARAN);
+            case NACOS2 -> workspace.compose(Stage.NACOS2);
+            case OLD ->
+                    releases().imageOf(request.from()).isPresent()
+                            ? release(request.from())
+                            : workspace.compose(Stage.OLD);
+            case NEW -> release(request.to());
+            case SAME -> projectOf(existing(request.address()));
+            case COMPANION -> workspace.composeHelpers(name(file.addresses().get(0)));
+        };
     }
 
     private List<String> release(String release) throws IOException, InterruptedException {

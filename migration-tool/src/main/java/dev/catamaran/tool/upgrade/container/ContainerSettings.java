@@ -66,8 +66,16 @@ public record ContainerSettings(
     public static ContainerSettings read(
             ContainerShell shell, Instant started, Member address, String salt)
             throws IOException, InterruptedException {
+        return read(shell, started, address, salt, false);
+    }
+
+    /** The same for a cluster whose servers may all stop together. */
+    public static ContainerSettings read(
+            ContainerShell shell, Instant started, Member address, String salt, boolean offline)
+            throws IOException, InterruptedException {
         try (ContainerCopy copy = ContainerCopy.create()) {
-            ProcessSettings process = copy.read(shell, started);
+            ProcessSettings process =
+                    DatabaseSettings.forUpgrade(copy.read(shell, started), offline);
             return of(process, report(copy, process, address, salt), new ImageVariables(process));
         } catch (Refusal | SchemaException | NacosProperties.UnresolvedException unreadable) {
             throw new IOException(unreadable.getMessage(), unreadable);

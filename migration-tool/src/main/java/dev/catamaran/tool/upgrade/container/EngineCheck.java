@@ -54,6 +54,7 @@ public abstract class EngineCheck {
     private final Map<String, List<String>> mounts = new HashMap<>();
     private final Map<String, ContainerShell> shells = new HashMap<>();
     private boolean current = true;
+    private boolean offline;
 
     protected EngineCheck(EngineDeployment deployment, List<DockerEngine> engines) {
         this.deployment = deployment;
@@ -109,13 +110,22 @@ public abstract class EngineCheck {
      * file.
      */
     public String forNewFile(
-            List<String> nodes, String companion, List<String> via, List<Finding> found)
+            List<String> nodes,
+            String companion,
+            List<String> via,
+            boolean stopsAll,
+            List<Finding> found)
             throws IOException, InterruptedException {
+        offline = stopsAll && nodes.size() > 1;
+        if (nodes.size() == 2 && !offline) {
+            found.add(Finding.tooFewServers(nodes.size()));
+        }
         for (String address : nodes) {
             node(address);
         }
         Optional<ContainerSettings> first = settings.values().stream().findFirst();
-        Way way = Way.of(nodes.size(), first.map(one -> one.process().version()).orElse(""));
+        Way way =
+                Way.of(nodes.size(), first.map(one -> one.process().version()).orElse(""), offline);
         images(way, via);
         first.flatMap(any -> Finding.ofVia(way, via)).ifPresent(found::add);
         found.addAll(findings);
@@ -140,6 +150,7 @@ public abstract class EngineCheck {
             Set<String> accepted)
             throws IOException, InterruptedException {
         UpgradeFile file = platform.file;
+        offline = file.way() == Way.OFFLINE;
         if (file.way() == Way.ROLLING) {
             images.ifPresent(read -> roll(cluster, read));
         }
@@ -359,7 +370,8 @@ public abstract class EngineCheck {
         mounts.put(address, container.mountPoints());
         try {
             ContainerShell shell = engine.shell(container);
-            ContainerSettings read = ContainerSettings.read(shell, container.started(), node, salt);
+            ContainerSettings read =
+                    ContainerSettings.read(shell, container.started(), node, salt, offline);
             settings.put(address, read);
             shells.put(address, shell);
             String where = engine.isLocal() ? "" : "at " + engine.destination() + ", run ";

@@ -163,7 +163,7 @@ public abstract class EnginePlatform implements ServerControl {
     }
 
     /** Read once in each run, since the file may name other images than at the check. */
-    protected ReleaseImages releases() throws IOException, InterruptedException {
+    protected synchronized ReleaseImages releases() throws IOException, InterruptedException {
         if (releases == null) {
             Map<String, String> read = new LinkedHashMap<>();
             for (String image : ReleaseImages.named(file.via(), deployment.nacos2Image())) {

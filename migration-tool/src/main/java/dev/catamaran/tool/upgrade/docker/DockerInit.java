@@ -41,7 +41,8 @@ public record DockerInit(
         Optional<Path> sshConfig,
         String image,
         String nacos2Image,
-        List<String> via)
+        List<String> via,
+        boolean offline)
         implements NewFile.Source {
 
     @Override
@@ -94,13 +95,10 @@ public record DockerInit(
                                 one -> nodes.put(server, one),
                                 () -> findings.add(notFound(server.toString(), engineOf(server))));
             }
-            if (members.size() < 3) {
-                String evidence =
-                        "cluster.conf lists %d of the three servers that a cluster needs to go on while one is replaced"
-                                .formatted(members.size());
-                findings.add(new Finding("", "too-few-servers", evidence, Finding.OTHER_WAYS));
+            if (members.size() < 2) {
+                findings.add(Finding.tooFewServers(members.size()));
             }
-            if (members.size() < 3 || nodes.size() < members.size()) {
+            if (members.size() < 2 || nodes.size() < members.size()) {
                 return "";
             }
         }
@@ -188,6 +186,7 @@ public record DockerInit(
         return Resources.text("docker/upgrade.yaml")
                         .formatted(quoted(image), quoted(nacos2Image), config, list)
                 + new DockerCheck(hosts, via)
-                        .forNewFile(List.copyOf(locations.keySet()), companion, via, findings);
+                        .forNewFile(
+                                List.copyOf(locations.keySet()), companion, via, offline, findings);
     }
 }

@@ -86,7 +86,7 @@ public record Admission(
                 way == Way.STAGED
                         ? Planner.upgrade(cluster, observer.file())
                         : SwapPlanner.upgrade(
-                                cluster, way, result, way == Way.ROLLING && writesTwice());
+                                cluster, way, result, way != Way.SINGLE && writesTwice());
         new RunPlan(observer.file(), steps, false)
                 .lines(cluster, result.target())
                 .forEach(observer.log());
@@ -170,6 +170,7 @@ public record Admission(
                     "your own commands cannot restart a cluster. Write a file with catamaran"
                             + " upgrade init --ssh, --compose or --statefulset");
         }
+        refuseRestartOfTwo();
         Set<Software> allowed = Step.of(Step.Kind.RESTART).allowed();
         refuse(
                 "a restart needs a healthy cluster of Nacos 2.x or 3.x. Repair what catamaran"
@@ -253,8 +254,22 @@ public record Admission(
                         () -> observer.state().unready(allowed)));
         Optional<SecurePlan> plan =
                 new SecureCheck(observer, platform.inspector(), accepted).plan();
+        if (plan.stream()
+                .flatMap(one -> one.steps().stream())
+                .anyMatch(step -> step.kind() == Step.Kind.RESTART)) {
+            refuseRestartOfTwo();
+        }
         plan.ifPresent(one -> one.lines().forEach(observer.log()));
         return plan.map(one -> JobProgress.of(false, one.steps(), paused()));
+    }
+
+    private void refuseRestartOfTwo() throws StepFailedException {
+        if (observer.addresses().size() == 2) {
+            throw new StepFailedException(
+                    "this needs restarts, and two servers lose their raft majority with each. Add a"
+                            + " third server, or make the change and restart them yourself in a"
+                            + " maintenance window");
+        }
     }
 
     private boolean writesTwice() throws StepFailedException, InterruptedException {
@@ -321,7 +336,7 @@ public record Admission(
         }
         List<Step> steps;
         Optional<String> first;
-        if (observer.file().way() == Way.SINGLE) {
+        if (observer.file().way().hasOutage()) {
             NodeState server = cluster.nodes().get(0);
             Optional<String> known = job.map(JobProgress::target);
             if (known.isEmpty() && server.runs(Software.NONE)) {
@@ -360,7 +375,7 @@ public record Admission(
         JobProgress back =
                 first.map(node -> turnedBack(steps).with(Mark.NODE, node))
                         .orElse(turnedBack(steps));
-        if (observer.file().way() == Way.SINGLE && replacing.isPresent()) {
+        if (observer.file().way().hasOutage() && replacing.isPresent()) {
             JobProgress upgrade = job.orElseThrow();
             if (upgrade.has(Mark.ANSWERED)
                     || upgrade.hasBegun(CommandName.START_NEW, replacing.get())) {

@@ -339,11 +339,12 @@ public final class Driver {
             String summary = take(step) + Outage.describe(job);
             String gaps = watcher.endStep();
             // a single server's outage includes them, and a resumed run has watched only a part
-            boolean included = file.way() == Way.SINGLE && job.has(Mark.OUTAGE);
+            boolean included = file.way().hasOutage() && job.has(Mark.OUTAGE);
             StepResult result = result(step, included ? summary : summary + gaps);
             // a rollback may follow a step that failed with any node out of service
             returnToService(
-                    job.progress().rollback() && i == steps.size() - 1
+                    (job.progress().rollback() && i == steps.size() - 1)
+                                    || (file.way() == Way.OFFLINE && job.has(Mark.NODE))
                             ? file.addresses()
                             : job.mark(Mark.NODE).stream().toList());
             if (i == steps.size() - 1 && !job.progress().restarts()) {
@@ -576,7 +577,7 @@ public final class Driver {
         }
         holds.take(context);
         // the driver itself sets the edits again after a stop of all servers
-        boolean mayStopAll = file.way() == Way.SINGLE || job.progress().rollback();
+        boolean mayStopAll = file.way().hasOutage() || job.progress().rollback();
         watcher.edits().watch(mayStopAll ? Edits.NONE : job.store().baseline().edits());
     }
 

@@ -7,7 +7,6 @@ import dev.catamaran.tool.upgrade.Observer;
 import dev.catamaran.tool.upgrade.PlatformInspector;
 import dev.catamaran.tool.upgrade.SharedProgress;
 import dev.catamaran.tool.upgrade.StepFailedException;
-import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.plan.Step;
 import dev.catamaran.tool.upgrade.restart.Holds;
 import java.io.IOException;
@@ -84,6 +83,6 @@ public record InheritedJob(Optional<JobProgress> job, List<String> holds) {
     private static boolean isOpen(JobProgress progress, Observer observer) {
         return progress.current().isPresent()
                 && (!observer.isSurelyUnlocked()
-                        || (progress.rollback() && observer.file().way() == Way.SINGLE));
+                        || (progress.rollback() && observer.file().way().hasOutage()));
     }
 }

@@ -70,9 +70,8 @@ record SwapCheck(Observer observer, Duration limit, Set<String> accepted) {
         List<Finding> findings = new ArrayList<>();
         List<String> notes = new ArrayList<>();
         boolean on1x =
-                observer.file().way() == Way.ROLLING
-                        ? stores(findings)
-                        : cluster.nodes().get(0).runs(Software.NACOS_1);
+                cluster.nodes().get(0).runs(Software.NACOS_1)
+                        || (observer.file().way() != Way.SINGLE && stores(findings));
         if (on1x) {
             unfit(inventory).ifPresent(findings::add);
         }

@@ -105,10 +105,10 @@ public record UpgradeCheck(Observer observer, Platform platform) {
         if (cluster.nodes().stream().anyMatch(node -> node.problems().isEmpty())) {
             result = result.withNotes(Holds.OF_DRIVER.describe(observer, inspector));
         }
-        if (observer.file().way() != Way.SINGLE || observer.file().packetFilter()) {
+        if (!observer.file().way().hasOutage() || observer.file().packetFilter()) {
             result = result.withNotes(forCallers(inspector.traffic().describe()));
         }
-        if (healthy && observer.file().way() != Way.SINGLE && !result.releases().isEmpty()) {
+        if (healthy && !observer.file().way().hasOutage() && !result.releases().isEmpty()) {
             SettingsControl control = inspector.settingsControl();
             List<String> obstacles =
                     TemporarySettings.describeObstacles(control, cluster, result.target());

@@ -169,26 +169,35 @@ public record UpgradeFile(
                                         values.getOrDefault(found.group(1), found.group())));
     }
 
+    /** The file for a restart, which stops one server at a time also after an offline upgrade. */
+    public UpgradeFile forRestart() {
+        return way == Way.OFFLINE ? rolling(deployment, plugins) : this;
+    }
+
     /** The file of the second job, if there is one. */
     public Optional<UpgradeFile> onward() {
         return then.map(
                 target ->
-                        new UpgradeFile(
-                                nodes,
-                                Optional.empty(),
-                                contextPath,
-                                times,
-                                allowedMissing,
-                                commands,
-                                undoesHarm,
-                                deployment.map(one -> one.withPlugins(thenPlugins)),
-                                Way.ROLLING,
-                                List.of(),
-                                packetFilter,
-                                delayWrites,
-                                Optional.empty(),
-                                rateLimit,
-                                thenPlugins,
-                                TargetPlugins.NONE));
+                        rolling(deployment.map(one -> one.withPlugins(thenPlugins)), thenPlugins));
+    }
+
+    private UpgradeFile rolling(Optional<Deployment> next, TargetPlugins nextPlugins) {
+        return new UpgradeFile(
+                nodes,
+                Optional.empty(),
+                contextPath,
+                times,
+                allowedMissing,
+                commands,
+                undoesHarm,
+                next,
+                Way.ROLLING,
+                List.of(),
+                packetFilter,
+                delayWrites,
+                Optional.empty(),
+                rateLimit,
+                nextPlugins,
+                TargetPlugins.NONE);
     }
 }

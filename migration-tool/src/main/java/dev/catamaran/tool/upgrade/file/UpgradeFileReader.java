@@ -151,9 +151,10 @@ public final class UpgradeFileReader {
         if (value == null) {
             return Optional.empty();
         }
-        if (way == Way.SINGLE) {
+        if (way.hasOutage()) {
             throw value.wrong(
-                    "a single server goes straight to Nacos 3.x. Name that as the target, without"
+                    (way == Way.SINGLE ? "a single server" : "an offline upgrade")
+                            + " goes straight to Nacos 3.x. Name that as the target, without"
                             + " then.");
         }
         if (deployment.filter(one -> !(one instanceof Hosts hosts) || hosts.inPlace()).isEmpty()) {
@@ -185,7 +186,7 @@ public final class UpgradeFileReader {
     }
 
     private static Way way(Map<String, YamlValue> keys) throws InvalidFileException {
-        String name = choice(keys.get("way"), "staged", "rolling", "single");
+        String name = choice(keys.get("way"), "staged", "rolling", "single", "offline");
         Way way = Way.valueOf(name.toUpperCase(Locale.ROOT));
         for (Map.Entry<String, Way> owner : WAY_OF_KEY.entrySet()) {
             YamlValue value = keys.get(owner.getKey());
@@ -258,10 +259,13 @@ public final class UpgradeFileReader {
                     "way: single takes one server. Write the file again with catamaran upgrade"
                             + " init.");
         }
-        if (way != Way.SINGLE && nodes.size() < MIN_NODES) {
+        if (way == Way.OFFLINE && nodes.size() < 2) {
+            throw list.wrong("way: offline takes a cluster. For one server, write way: single.");
+        }
+        if (!way.hasOutage() && nodes.size() < MIN_NODES) {
             throw list.wrong(
                     "a cluster needs three servers to go on while one is replaced. List all of"
-                            + " them; for a smaller one, see catamaran plan.");
+                            + " them; for two, write way: offline.");
         }
         return nodes;
     }

@@ -12,7 +12,21 @@ public enum Way {
     /** A cluster of 2.x: each server is replaced by the next release. */
     ROLLING,
     /** A standalone server: it is stopped, and its successor starts on a new home. */
-    SINGLE;
+    SINGLE,
+    /**
+     * Any cluster, by the operator's choice: all servers stop, and the target starts everywhere.
+     */
+    OFFLINE;
+
+    /** The way for these servers, if the operator may have asked for an offline upgrade. */
+    public static Way of(int servers, String version, boolean offline) {
+        return offline && servers > 1 ? OFFLINE : of(servers, version);
+    }
+
+    /** Whether no server answers for a while. */
+    public boolean hasOutage() {
+        return this == SINGLE || this == OFFLINE;
+    }
 
     /** The way for this many servers of this version. */
     public static Way of(int servers, String version) {
@@ -53,6 +67,7 @@ public enum Way {
                             """
                                     .formatted(YamlText.quoted(via));
                     case SINGLE -> "way: single\n";
+                    case OFFLINE -> "way: offline       # all servers stop at once\n";
                 };
         own += "packet-filter: true  # keeps clients away from a server while it is replaced\n";
         return """

@@ -4,6 +4,7 @@ import dev.catamaran.tool.live.nacos.ConfigClient;
 import dev.catamaran.tool.model.config.ConfigKey;
 import dev.catamaran.tool.model.config.ContentKey;
 import dev.catamaran.tool.release.NacosReleases;
+import dev.catamaran.tool.upgrade.Canary;
 import dev.catamaran.tool.upgrade.ContentClient;
 import dev.catamaran.tool.upgrade.JobProgress;
 import dev.catamaran.tool.upgrade.JobProgress.StepResult;
@@ -122,7 +123,7 @@ public record ContentGate(Observer observer, RunningJob job, Step step, Set<Stri
         job.update(progress -> progress.withFailure(failure));
     }
 
-    /** Saves what a single server holds before its rollback, for the gate to compare with. */
+    /** Saves what a server holds around an outage, for the gate to compare with. */
     public void saveLastServed(String node)
             throws IOException, StepFailedException, InterruptedException {
         if (!observer.file().hasConfigs()) {
@@ -131,6 +132,7 @@ public record ContentGate(Observer observer, RunningJob job, Step step, Set<Stri
         Predicate<ConfigKey> betas = job.betaCandidates();
         Observer.Action save =
                 () -> {
+                    job.cluster().write(node, Canary.FIRST_CONFIG, "content-" + observer.nowMs());
                     Content served = client().read(node, betas);
                     if (mergesPublic()) {
                         rehash(node, served, served.items().keySet());
@@ -194,6 +196,23 @@ public record ContentGate(Observer observer, RunningJob job, Step step, Set<Stri
                     .isEmpty();
         } catch (StepFailedException unreadable) {
             return false;
+        }
+    }
+
+    /** Fails unless a server has all the content that this job has seen. */
+    public void requireKept(String node)
+            throws IOException, StepFailedException, InterruptedException {
+        Optional<Content> saved = job.store().read(Saved.CONTENT);
+        if (isAccepted() || saved.isEmpty()) {
+            return;
+        }
+        Observer.Call<Comparison> call = () -> compare(saved.get(), node, config -> false);
+        Set<String> differences =
+                observer.retry("the content of " + node, READ_LIMIT, call).differences();
+        if (!differences.isEmpty()) {
+            throw new StepFailedException(
+                    "the content at %s has changed: %s. If your operators made these changes, add --accept %s"
+                            .formatted(node, Baseline.some(differences), Content.CHANGED));
         }
     }
 

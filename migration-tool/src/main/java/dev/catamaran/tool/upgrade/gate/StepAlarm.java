@@ -7,6 +7,7 @@ import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.watch.Event;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Ends the driver's next wait once the {@link Watcher} has seen harm, or a started server end. */
@@ -17,7 +18,7 @@ public final class StepAlarm implements Observer.Alarm {
     private final Platform platform;
     private final Timeline timeline;
 
-    private volatile @Nullable Started started;
+    private volatile List<Started> started = List.of();
     private volatile String ended = "";
     private volatile String unmet = "";
 
@@ -41,21 +42,20 @@ public final class StepAlarm implements Observer.Alarm {
         unfollow();
     }
 
-    /** Lets the end of this server's process fail the step. */
-    public void follow(CommandName start, String address) {
+    /** Lets the end of any of these servers' processes fail the step. */
+    public void follow(CommandName start, String... addresses) {
         ended = "";
-        started = new Started(start, address);
+        started = Stream.of(addresses).map(address -> new Started(start, address)).toList();
     }
 
     public void unfollow() {
-        started = null;
+        started = List.of();
     }
 
     void checkProcess() throws InterruptedException {
-        Started server = started;
-        if (server != null && ended.isEmpty()) {
+        for (Started server : ended.isEmpty() ? started : List.<Started>of()) {
             Optional<String> log = platform.logIfEnded(server.command(), server.address());
-            if (log.isPresent() && server.equals(started)) {
+            if (log.isPresent() && started.contains(server)) {
                 ended =
                         "the server at %s ended after %s. The end of its log:\n%s"
                                 .formatted(server.address(), server.command().key(), log.get());
@@ -82,7 +82,7 @@ public final class StepAlarm implements Observer.Alarm {
 
     @Override
     public synchronized void raise() throws StepFailedException {
-        if (started != null && !ended.isEmpty()) {
+        if (!started.isEmpty() && !ended.isEmpty()) {
             throw new StepFailedException(ended);
         }
         if (armed && harm != null) {

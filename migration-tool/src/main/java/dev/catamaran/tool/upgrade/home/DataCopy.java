@@ -6,12 +6,14 @@ import dev.catamaran.tool.home.HomeCopy;
 import dev.catamaran.tool.model.Refusal;
 import dev.catamaran.tool.release.NacosReleases;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -21,8 +23,15 @@ import java.util.stream.Stream;
  * writes. Each operation can be repeated, also after a kill, and deletes none of a server's data.
  *
  * @param standalonePort the HTTP port, if the server runs standalone and its data is converted
+ * @param packed the {@link PackedGroups} that take the copy's place in an offline upgrade
  */
-public record DataCopy(OptionalInt standalonePort, StandaloneData.Served served) {
+public record DataCopy(
+        OptionalInt standalonePort, StandaloneData.Served served, Optional<InputStream> packed) {
+
+    public DataCopy(OptionalInt standalonePort, StandaloneData.Served served) {
+        this(standalonePort, served, Optional.empty());
+    }
+
     /** In a container's data folder: the data of the other releases. */
     private static final String RELEASES = "catamaran-releases";
 
@@ -144,7 +153,10 @@ public record DataCopy(OptionalInt standalonePort, StandaloneData.Served served)
         HomeCopy.remove(folder);
         Files.createDirectories(folder);
         String done = "The data was copied.";
-        if (standalonePort.isPresent()) {
+        if (packed.isPresent()) {
+            PackedGroups.unpack(packed.get(), folder);
+            done = "The data was replaced with the cluster's converted raft groups.";
+        } else if (standalonePort.isPresent()) {
             done =
                     "The data was converted, with %d persistent instances."
                             .formatted(

@@ -5,10 +5,13 @@ import dev.catamaran.registry.convert.V2Service;
 import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.registry.records.ServiceEntry;
 import dev.catamaran.registry.records.ServiceKey;
+import dev.catamaran.registry.v1.BatchRequests;
 import dev.catamaran.registry.v1.InstancesJson;
 import dev.catamaran.registry.v1.LegacyDatum;
 import dev.catamaran.registry.v1.LegacyKey;
 import dev.catamaran.registry.v1.ServiceJson;
+import dev.catamaran.registry.v2.GroupPayloads;
+import dev.catamaran.tool.derby.DerbySnapshot;
 import dev.catamaran.tool.home.DurableFiles;
 import dev.catamaran.tool.home.HomeCopy;
 import dev.catamaran.tool.home.HomeInspection;
@@ -18,6 +21,7 @@ import dev.catamaran.tool.live.VisibleRecords;
 import dev.catamaran.tool.model.Refusal;
 import dev.catamaran.tool.records.RecordSet;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,6 +41,9 @@ public final class RecordReturn {
 
     /** In the later data: the digest of the records that have been returned. */
     private static final String RETURNED = "catamaran-records-returned";
+
+    /** Marks the data of Nacos 2.x, which a kill between two moves leaves without its groups. */
+    private static final String HAD_GROUPS = "catamaran-had-groups";
 
     private RecordReturn() {}
 
@@ -69,6 +76,63 @@ public final class RecordReturn {
         }
     }
 
+    /**
+     * Gives the old data of a cluster's server the {@link PackedGroups} of the later release. Every
+     * server gets the same, so their raft logs can begin anew.
+     */
+    public static String ofCluster(InputStream packed, Path old) throws IOException, Refusal {
+        Path incoming = old.resolve("records-incoming");
+        HomeCopy.remove(incoming);
+        PackedGroups.unpack(packed, incoming);
+        Path groups = incoming.resolve(GroupFolder.RAFT);
+        // the inspection would take groups without a log for damaged
+        RecordSet records =
+                StandaloneData.inspect(incoming)
+                        .flatMap(home -> home.records().jraft())
+                        .orElseThrow(() -> new Refusal("standard input holds no records."))
+                        .records();
+        // in the earlier release this group may also hold the 1.x store, so it keeps its switches
+        HomeCopy.remove(groups.resolve(BatchRequests.GROUP));
+        Path raft = old.resolve(GroupFolder.RAFT);
+        if (Files.isDirectory(raft.resolve(GroupPayloads.INSTANCES))) {
+            DurableFiles.replace(old.resolve(HAD_GROUPS), new byte[0]);
+        }
+        boolean is1x = !Files.exists(old.resolve(HAD_GROUPS));
+        for (Path group : StoppedHome.children(groups)) {
+            if (is1x && !group.endsWith(DerbySnapshot.GROUP)) {
+                HomeCopy.remove(group);
+            }
+        }
+        // Nacos 2.0 and 2.1 can fall back to their 1.x store when they start together
+        if (is1x || Files.exists(old.resolve("upgrade.state"))) {
+            replace1xStore(records, old);
+        }
+        replaceGroups(groups, old);
+        HomeCopy.remove(incoming);
+        return "%s has the %d persistent instances of the later release."
+                .formatted(old, records.table().instanceCount());
+    }
+
+    private static void replace1xStore(RecordSet records, Path old) throws IOException {
+        // Nacos would replay its old log over the files
+        Path group = old.resolve(GroupFolder.RAFT).resolve(BatchRequests.GROUP);
+        StoppedHome.moveInto(
+                StoppedHome.unused(old, "records-before-"),
+                Stream.of(group).filter(Files::exists).toList());
+        // the operator has agreed to lose the services that 1.x cannot hold
+        List<ServiceEntry> entries = new ArrayList<>();
+        for (ServiceEntry entry : records.table().entries().values()) {
+            V2Service service = V2Service.of(entry, records.overrides().values());
+            Conversion.toV1(service).value().ifPresent(entries::add);
+        }
+        RegistryTable stored =
+                StandaloneData.inspect(old)
+                        .flatMap(home -> home.records().legacy())
+                        .map(stack -> stack.records().table())
+                        .orElse(RegistryTable.EMPTY);
+        updateFiles(RegistryTable.of(entries), stored, old);
+    }
+
     private static RecordSet recordsOf(Optional<HomeInspection> home) throws IOException, Refusal {
         return StandaloneData.records(
                 home.map(HomeInspection::records),
@@ -89,10 +153,14 @@ public final class RecordReturn {
 
     private static void replaceGroups(RecordSet records, Path old, String voter)
             throws IOException, Refusal {
-        Path raft = old.resolve(GroupFolder.RAFT);
         Path incoming = old.resolve("records-incoming");
         HomeCopy.remove(incoming);
-        StandaloneData.writeGroups(records, incoming, voter);
+        StandaloneData.writeGroups(records, incoming, List.of(voter));
+        replaceGroups(incoming, old);
+    }
+
+    private static void replaceGroups(Path incoming, Path old) throws IOException {
+        Path raft = old.resolve(GroupFolder.RAFT);
         DurableFiles.syncTree(incoming);
         Path aside = StoppedHome.unused(old, "records-before-");
         for (Path group : StoppedHome.children(incoming)) {
@@ -111,7 +179,11 @@ public final class RecordReturn {
             V2Service service = V2Service.of(entry, records.overrides().values());
             StandaloneData.require(Conversion.toV1(service), "Nacos 1.x").ifPresent(entries::add);
         }
-        RegistryTable wanted = RegistryTable.of(entries);
+        updateFiles(RegistryTable.of(entries), stored, old);
+    }
+
+    private static void updateFiles(RegistryTable wanted, RegistryTable stored, Path old)
+            throws IOException {
         Set<ServiceKey> changed = new TreeSet<>();
         VisibleRecords.differences(
                         VisibleRecords.of(stored, false),

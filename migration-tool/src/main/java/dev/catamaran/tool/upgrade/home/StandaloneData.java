@@ -56,10 +56,15 @@ public final class StandaloneData {
             DerbyColumns.add(data.resolve(DataCopy.DERBY));
         }
         Optional<HomeRecords> stored = inspect(old).map(HomeInspection::records);
-        RecordSet records = records(stored, served);
         Path raft = data.resolve(GroupFolder.RAFT);
-        String voter = SuccessorSettings.STANDALONE_IP + ":" + (port - Member.RAFT_OFFSET);
-        int instances = writeGroups(records, raft, voter);
+        List<String> voters =
+                List.of(SuccessorSettings.STANDALONE_IP + ":" + (port - Member.RAFT_OFFSET));
+        writeSwitches(stored, raft, voters);
+        return writeGroups(records(stored, served), raft, voters);
+    }
+
+    static void writeSwitches(Optional<HomeRecords> stored, Path raft, List<String> voters)
+            throws IOException {
         Optional<String> switches =
                 stored.flatMap(
                         home ->
@@ -73,11 +78,10 @@ public final class StandaloneData {
                             .getBytes(UTF_8);
             FirstSnapshot.write(
                     new GroupFolder(raft.resolve(BatchRequests.GROUP)),
-                    voter,
+                    voters,
                     SnapshotArchive.KEY_VALUES,
                     SnapshotArchive.KEY_VALUES.packFiles(Map.of(LegacyKey.SWITCH_KEY, datum)));
         }
-        return instances;
     }
 
     /** Supplies the records that the old server showed before its stop. */
@@ -122,7 +126,8 @@ public final class StandaloneData {
     }
 
     /** Writes the three raft groups of the 2.x store, and returns the number of instances. */
-    static int writeGroups(RecordSet records, Path raft, String voter) throws IOException, Refusal {
+    static int writeGroups(RecordSet records, Path raft, List<String> voters)
+            throws IOException, Refusal {
         List<V2Service> services = new ArrayList<>();
         for (ServiceEntry entry : records.table().entries().values()) {
             require(Conversion.toV2(entry), "Nacos 2.x").ifPresent(services::add);
@@ -132,26 +137,26 @@ public final class StandaloneData {
         long now = System.currentTimeMillis();
         write(
                 raft.resolve(GroupPayloads.INSTANCES),
-                voter,
+                voters,
                 SnapshotArchive.INSTANCES,
                 SnapshotBodies.encodeInstances(instances));
         write(
                 raft.resolve(GroupPayloads.SERVICE_METADATA),
-                voter,
+                voters,
                 SnapshotArchive.SERVICE_METADATA,
                 SnapshotBodies.encodeServices(
                         services.stream().map(V2Service::entry).toList(), now));
         write(
                 raft.resolve(GroupPayloads.INSTANCE_METADATA),
-                voter,
+                voters,
                 SnapshotArchive.INSTANCE_METADATA,
                 SnapshotBodies.encodeOverrides(records.overrides().values(), now));
         return instances.size();
     }
 
-    private static void write(Path group, String voter, SnapshotArchive kind, byte[] body)
+    private static void write(Path group, List<String> voters, SnapshotArchive kind, byte[] body)
             throws IOException {
-        FirstSnapshot.write(new GroupFolder(group), voter, kind, kind.pack(body));
+        FirstSnapshot.write(new GroupFolder(group), voters, kind, kind.pack(body));
     }
 
     /** The result of a conversion that loses nothing that matters. */

@@ -196,7 +196,8 @@ public final class StoppedHome {
             throw new Refusal(
                     jar + " is no readable Nacos server. Unpack the later release again.");
         }
-        boolean standalone = DatabaseSettings.read(layout.home(), environment).standalone();
+        DatabaseSettings settings = DatabaseSettings.read(layout.home(), environment);
+        boolean standalone = settings.standalone();
         if (!standalone && !Files.isRegularFile(layout.clusterConf())) {
             throw new Refusal(layout.clusterConf() + " is missing. Write the member list into it.");
         }
@@ -206,7 +207,9 @@ public final class StoppedHome {
                     target.resolve("conf/cluster.conf"), Files.readAllBytes(layout.clusterConf()));
         }
         return new DataCopy(
-                        standalone ? OptionalInt.of(address.port()) : OptionalInt.empty(), served)
+                        standalone ? OptionalInt.of(address.port()) : OptionalInt.empty(),
+                        served,
+                        Optional.of(System.in).filter(in -> settings.offline()))
                 .toHome(layout.data(), target, server.get().version());
     }
 

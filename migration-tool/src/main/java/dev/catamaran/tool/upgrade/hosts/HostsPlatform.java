@@ -193,7 +193,7 @@ public final class HostsPlatform implements ServerControl {
     public void checkNode(Request request)
             throws IOException, StepFailedException, InterruptedException {
         RemoteHost node = at(request.address());
-        if (node.isStandalone()) {
+        if (file.way().hasOutage()) {
             // a rollback has no check, and an earlier Catamaran may have made the upgrade
             node.installCatamaran(Facts.parse(node.ask("catamaran-stamp").out()), context.log());
         }
@@ -273,8 +273,10 @@ public final class HostsPlatform implements ServerControl {
         boolean returns = change == DataChange.RETURN_DERBY || change == DataChange.RETURN_RECORDS;
         boolean hasTwoHomes =
                 change == DataChange.BACK_FROM_NACOS2 || (returns && !hosts.inPlace());
+        String home =
+                change == DataChange.PACK_NEW && !hosts.inPlace() ? host.nacos2() : host.home();
         List<String> verb =
-                change.verb(host.home(), hasTwoHomes ? List.of("--nacos", host.nacos2()) : options);
+                change.verb(home, hasTwoHomes ? List.of("--nacos", host.nacos2()) : options);
         if (hosts.inPlace()) {
             changeInPlace(request, change, verb, Input.of(input));
             return;

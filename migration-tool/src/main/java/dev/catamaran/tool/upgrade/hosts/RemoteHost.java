@@ -5,6 +5,7 @@ import dev.catamaran.tool.upgrade.file.Hosts;
 import dev.catamaran.tool.upgrade.file.Hosts.Host;
 import dev.catamaran.tool.upgrade.file.Node;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
+import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import dev.catamaran.tool.upgrade.platform.PluginJars;
 import dev.catamaran.tool.upgrade.process.CommandProcess.Input;
@@ -46,6 +47,7 @@ record RemoteHost(ProgramRunner programs, Ssh ssh, UpgradeFile file, Host host) 
         variables.put("nacos2", host.nacos2());
         variables.put("heap", Integer.toString(host.heapMb()));
         variables.put("mode", isStandalone() ? "standalone" : "cluster");
+        variables.put("offline", file.way() == Way.OFFLINE ? "yes" : "");
         variables.put("layout", hosts.inPlace() ? Hosts.IN_PLACE : Hosts.SEPARATE);
         variables.put("suffix", sharesHost ? "-" + port : "");
         return HostAction.of(ssh, host.ssh(), variables, action);

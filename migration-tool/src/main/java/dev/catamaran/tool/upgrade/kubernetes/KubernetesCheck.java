@@ -68,7 +68,8 @@ final class KubernetesCheck {
             variables = api.variables(first, target.container());
             workload = workload.withVariables(variables);
         }
-        findings.addAll(WorkloadFindings.of(workload, target, api, accepted));
+        findings.addAll(
+                WorkloadFindings.of(workload, target, api, file.way() == Way.OFFLINE, accepted));
         if (workload.nacos().isMissingNode()) {
             return CheckResult.of(findings);
         }
@@ -104,7 +105,7 @@ final class KubernetesCheck {
             notes.add(
                     "No PersistentVolumeClaim holds the servers' data, so each new pod takes the"
                             + " records from the leader.");
-        } else if (!workload.keepsData() && staged) {
+        } else if (!workload.keepsData() && (staged || file.way() == Way.OFFLINE)) {
             notes.add(
                     CheckResult.DEPLOYMENT
                             + "No PersistentVolumeClaim holds the servers' data. The driver carries"
@@ -222,7 +223,12 @@ final class KubernetesCheck {
             ContainerShell shell = api.shell(pod.name(), target.container());
             Member node = Member.parse(address).orElseThrow();
             ContainerSettings read =
-                    ContainerSettings.read(shell, pod.started(target.container()), node, salt);
+                    ContainerSettings.read(
+                            shell,
+                            pod.started(target.container()),
+                            node,
+                            salt,
+                            file.way() == Way.OFFLINE);
             settings.put(address, read);
             String exec =
                     "kubectl -n %s exec %s -c %s --"

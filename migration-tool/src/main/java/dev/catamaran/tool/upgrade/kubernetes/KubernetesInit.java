@@ -30,7 +30,8 @@ public record KubernetesInit(
         Optional<String> namespace,
         String image,
         String nacos2Image,
-        List<String> via)
+        List<String> via,
+        boolean offline)
         implements NewFile.Source {
     /** Prints the minor release, since the server's jar names its parts in plain text. */
     static final String PRINT_CORE_JAR =
@@ -96,7 +97,7 @@ public record KubernetesInit(
             findings.add(ContainerSettings.ownBuild("", "the container " + workload.container()));
             return "";
         }
-        for (Finding finding : WorkloadFindings.of(workload, target, kubectl, Set.of())) {
+        for (Finding finding : WorkloadFindings.of(workload, target, kubectl, offline, Set.of())) {
             // --accept is given later, but a NetworkPolicy could keep the check from saying so
             if (WorkloadFindings.ACCEPTABLE.contains(finding.check())) {
                 notes.add(
@@ -117,7 +118,7 @@ public record KubernetesInit(
                         ? List.of(single)
                         : nodes(workload, kubectl.exec(target, first, readList), findings);
 
-        Way way = Way.of(nodes.size(), release);
+        Way way = Way.of(nodes.size(), release, offline);
         Finding.ofVia(way, via).ifPresent(findings::add);
         if (!findings.isEmpty()) {
             return "";

@@ -14,6 +14,7 @@ import dev.catamaran.tool.upgrade.container.ContainerSettings;
 import dev.catamaran.tool.upgrade.container.ReleaseImages;
 import dev.catamaran.tool.upgrade.file.Kubernetes;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
+import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.kubernetes.PodTemplates.WithSecret;
 import dev.catamaran.tool.upgrade.live.SchemaAnswer;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
@@ -165,7 +166,15 @@ public final class KubernetesPlatform implements ServerControl {
         return new PodRestart(api(), waiter(), former, target, file.addresses(), log);
     }
 
-    private PodSwap swap() throws IOException, InterruptedException {
+    private boolean isOffline() {
+        return file.way() == Way.OFFLINE;
+    }
+
+    private PodSwap.AllPods allPods() throws IOException, InterruptedException {
+        return new PodSwap.AllPods(swap(), context);
+    }
+
+    private synchronized PodSwap swap() throws IOException, InterruptedException {
         if (swap == null) {
             Parts with = parts();
             List<String> images = ReleaseImages.named(file.via(), target.nacos2Image());
@@ -271,7 +280,10 @@ public final class KubernetesPlatform implements ServerControl {
     public void backUp(Request request, ServerRole server)
             throws IOException, InterruptedException {
         try {
-            parts().helpers().keepImages(ReleaseImages.named(file.via(), target.nacos2Image()));
+            // one helper pod serves all nodes
+            if (!isOffline() || request.address().equals(file.addresses().get(0))) {
+                parts().helpers().keepImages(ReleaseImages.named(file.via(), target.nacos2Image()));
+            }
         } catch (IOException e) {
             throw new IOException(
                     "the images for the next start and for an undo are not on the nodes: "
@@ -290,7 +302,13 @@ public final class KubernetesPlatform implements ServerControl {
         switch (server) {
             case NACOS1, NACOS2 -> parts().pods().stop(pod(request), true);
             case MEMBER -> parts().pods().stopMember(pod(request));
-            case OLD, NEW -> swap().stop(request, server);
+            case OLD, NEW -> {
+                if (isOffline()) {
+                    allPods().stop(server);
+                } else {
+                    swap().stop(request, server);
+                }
+            }
             case SAME -> restart().stop(pod(request), request.involvesNacos3());
             case COMPANION -> parts().helpers().stopCompanion();
         }
@@ -303,7 +321,13 @@ public final class KubernetesPlatform implements ServerControl {
             case NACOS1 -> parts().pods().start(pod(request), ChosenServer.NACOS1);
             case MEMBER -> parts().pods().start(pod(request), ChosenServer.CATAMARAN);
             case NACOS2 -> parts().pods().startNacos2(pod(request));
-            case OLD, NEW -> swap().start(request, server);
+            case OLD, NEW -> {
+                if (isOffline()) {
+                    allPods().start(request, server);
+                } else {
+                    swap().start(request, server);
+                }
+            }
             case SAME -> restart().awaitStart(pod(request));
             case COMPANION -> parts().helpers().startCompanion(parts().settings());
         }
@@ -312,7 +336,11 @@ public final class KubernetesPlatform implements ServerControl {
     @Override
     public void changeData(
             Request request, DataChange change, List<String> options, Optional<Path> input)
-            throws IOException, InterruptedException {
+            throws IOException, StepFailedException, InterruptedException {
+        if (isOffline()) {
+            allPods().changeData(request, change, options, input);
+            return;
+        }
         Parts with = parts();
         String pod = pod(request);
         // these may hold flags of the server's Java 8
@@ -474,7 +502,9 @@ public final class KubernetesPlatform implements ServerControl {
     public boolean isStopped(String address) throws InterruptedException {
         try {
             return file.addresses().contains(address)
-                    && parts().pods().isStopped(Kubernetes.pod(address));
+                    && (isOffline()
+                            ? allPods().isIdle(Kubernetes.pod(address))
+                            : parts().pods().isStopped(Kubernetes.pod(address)));
         } catch (IOException unknown) {
             return false;
         }

@@ -115,6 +115,12 @@ record PodData(ApiClient api, Workspace workspace, Workload workload) {
      */
     void stopAndSaveChanges(String pod, Ticker ticker, Consumer<String> log)
             throws IOException, InterruptedException {
+        stopAndSaveChanges(pod, SHUTDOWN, ticker, log);
+    }
+
+    private void stopAndSaveChanges(
+            String pod, Duration shutdown, Ticker ticker, Consumer<String> log)
+            throws IOException, InterruptedException {
         String pack = Bash.script("kubernetes/pack-changes.sh", BACKED_UP);
         String stop = PodControl.signal("java", "STOP") + PodControl.signal("java", "TERM");
         if (hasRestartedEmpty(pod)) {
@@ -129,7 +135,7 @@ record PodData(ApiClient api, Workspace workspace, Workload workload) {
         long copiedAt = -1;
         int failures = 0;
         // a file that is deleted during a copy fails that one alone
-        while (failures < 3 && ticker.nowMs() - began < SHUTDOWN.toMillis()) {
+        while (failures < 3 && ticker.nowMs() - began < shutdown.toMillis()) {
             long now = ticker.nowMs();
             try {
                 api.shell(pod, workload.container())
@@ -147,6 +153,21 @@ record PodData(ApiClient api, Workspace workspace, Workload workload) {
                                 + " stop may be lost"
                         : "  the last copy of the data began %d ms after the signal to stop"
                                 .formatted(copiedAt));
+    }
+
+    /** Stops a server of a cluster, and copies what it has written since its backup. */
+    void freezeAndSaveChanges(String pod, Ticker ticker, Consumer<String> log)
+            throws IOException, InterruptedException {
+        String freeze =
+                PodControl.signal("java", "STOP")
+                        + "sleep 0.1; ! grep -qs '(java) T' /proc/[0-9]*/stat || echo frozen";
+        if (hasRestartedEmpty(pod) || api.shell(pod, workload.container()).text(freeze).isBlank()) {
+            // its raft groups close at once, and its clients have been cut off
+            stopAndSaveChanges(pod, SHUTDOWN.dividedBy(3), ticker, log);
+        } else {
+            String pack = Bash.script("kubernetes/pack-changes.sh", BACKED_UP);
+            save(pod, workload.container(), pack, workspace.changedData(pod));
+        }
     }
 
     /** Fills the new claim of a single server through its idle pod, unless that was done. */

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -209,6 +210,32 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
         }
         nacos.set("readinessProbe", portProbe());
         return stamped(template, names().servers(), Map.of());
+    }
+
+    /** An idle pod that is Ready, so that a StatefulSet that starts in order makes the next one. */
+    WithSecret readyIdle() {
+        ObjectNode template = idle().template();
+        nacos(template).remove("readinessProbe");
+        template.withObject("/spec").remove("readinessGates");
+        return stamped(template, names().servers(), Map.of());
+    }
+
+    /** A template whose server starts only once this file exists among its data. */
+    ObjectNode awaitingData(JsonNode server, String container, String file) {
+        ObjectNode template = (ObjectNode) server.deepCopy();
+        ObjectNode nacos = nacos(template);
+        Predicate<JsonNode> isData = mount -> mountPath(mount).equals(DATA);
+        if (Json.list(nacos, "/volumeMounts").stream().noneMatch(isData)) {
+            mount(template, nacos, DATA, "nacos-data", Map.of("emptyDir", Map.of()));
+        }
+        String script = "until [ -f %s ]; do sleep 0.1; done; sleep 0.5".formatted(file);
+        ObjectNode wait =
+                helperContainer(container, target.image(), List.of("sh", "-c", script), "16Mi");
+        Json.list(nacos, "/volumeMounts").stream()
+                .filter(isData)
+                .forEach(wait.withArray("/volumeMounts")::add);
+        template.withArray("/spec/initContainers").add(wait);
+        return template;
     }
 
     private WithSecret nacos(ContainerSettings settings, String image, String secretName) {

@@ -3,7 +3,6 @@ package dev.catamaran.tool.upgrade.kubernetes;
 import dev.catamaran.tool.upgrade.Ticker;
 import dev.catamaran.tool.upgrade.TrafficControl;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
-import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
 import dev.catamaran.tool.upgrade.platform.PlatformContext;
 import dev.catamaran.tool.upgrade.traffic.PacketFilter;
@@ -69,14 +68,14 @@ final class PodTraffic implements TrafficControl {
 
     @Override
     public boolean isRestricted(String address) throws IOException, InterruptedException {
-        return (file.way() != Way.SINGLE && services.selectsLabel())
+        return (!file.way().hasOutage() && services.selectsLabel())
                 || (networks.hasContainer(address) && filter.isRestricted(address));
     }
 
     /** A selector does not expire if the driver dies, and a single server has no substitute. */
     private boolean setServing(String address, boolean serves)
             throws IOException, InterruptedException {
-        return file.way() != Way.SINGLE && services.setServing(address, serves);
+        return !file.way().hasOutage() && services.setServing(address, serves);
     }
 
     private boolean filter(String address, Access access) throws IOException, InterruptedException {
@@ -128,7 +127,7 @@ final class PodTraffic implements TrafficControl {
     public List<String> describe() throws InterruptedException {
         List<String> notes = new ArrayList<>();
         try {
-            List<String> names = file.way() == Way.SINGLE ? List.of() : services.names();
+            List<String> names = file.way().hasOutage() ? List.of() : services.names();
             if (!names.isEmpty()) {
                 notes.add(
                         ROUTINE
@@ -142,7 +141,7 @@ final class PodTraffic implements TrafficControl {
                                 + "The pods get no packet filter, because %s. %s"
                                         .formatted(
                                                 obstacle.get(),
-                                                file.way() == Way.SINGLE
+                                                file.way().hasOutage()
                                                         ? WITHOUT_FILTER_ALONE
                                                         : WITHOUT_FILTER));
             } else {

@@ -86,6 +86,11 @@ record WorkloadControl(ApiClient api, Waiter waiter, PodTemplates templates) {
         setAndAwait(interim(next.template()));
     }
 
+    /** The same for a variant of the template in use, which has the same digest. */
+    void useVariant(JsonNode template) throws IOException, InterruptedException {
+        setAndAwait(interim(template));
+    }
+
     private JsonNode interim(JsonNode template) throws IOException, InterruptedException {
         Set<String> nodes = new TreeSet<>();
         for (Pod pod : api.pods(templates.addresses())) {

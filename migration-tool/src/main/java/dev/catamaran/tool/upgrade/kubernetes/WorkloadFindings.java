@@ -29,12 +29,16 @@ record WorkloadFindings(Workload workload, List<Finding> findings) {
     private static final int MAX_NAME = 40;
 
     static List<Finding> of(
-            Workload workload, Kubernetes target, ObjectReader objects, Set<String> accepted)
+            Workload workload,
+            Kubernetes target,
+            ObjectReader objects,
+            boolean offline,
+            Set<String> accepted)
             throws IOException, InterruptedException {
         WorkloadFindings all = new WorkloadFindings(workload, new ArrayList<>());
         all.controllers(objects.list(Kind.AUTOSCALER));
         all.networkPolicies(objects.list(Kind.NETWORK_POLICY));
-        all.shape();
+        all.shape(offline);
         Stream.of(target.image(), target.nacos2Image())
                 .filter(ImageName::floats)
                 .map(ImageName::floatingFinding)
@@ -106,12 +110,12 @@ record WorkloadFindings(Workload workload, List<Finding> findings) {
         }
     }
 
-    private void shape() {
+    private void shape(boolean offline) {
         JsonNode set = workload.json();
         boolean isDeployment = workload.kind() == Kind.DEPLOYMENT;
         if (!workload.isSingleServer()
                 && (isDeployment
-                        || workload.replicas() < 3
+                        || workload.replicas() < (offline ? 2 : 3)
                         || workload.variable("MODE").equals("standalone"))) {
             add(
                     "no-cluster",
@@ -120,7 +124,9 @@ record WorkloadFindings(Workload workload, List<Finding> findings) {
                                     + " have no lasting names"
                             : "the StatefulSet is neither one standalone server nor a cluster of"
                                     + " three or more",
-                    Finding.OTHER_WAYS);
+                    !isDeployment && workload.replicas() == 2 && !offline
+                            ? UpgradePolicy.OFFLINE_OFFER
+                            : Finding.OTHER_WAYS);
         }
         if (isDeployment
                 && (set.at("/spec/paused").asBoolean(false)
@@ -129,6 +135,7 @@ record WorkloadFindings(Workload workload, List<Finding> findings) {
             add("rollout", evidence, "finish it, or undo it");
         }
         if (!workload.isSingleServer()
+                && !offline
                 && workload.variable("EMBEDDED_STORAGE").equals("embedded")
                 && !workload.variable("SPRING_DATASOURCE_PLATFORM").equalsIgnoreCase("mysql")) {
             String evidence = "the cluster keeps its configuration in embedded Derby";

@@ -80,6 +80,11 @@ record Workspace(Path root) {
         return folder("data").resolve(pod + "-changes.tar");
     }
 
+    /** The home in which an offline upgrade converts the data of a pod without a claim. */
+    Path home(String pod) throws IOException {
+        return folder("data/" + pod);
+    }
+
     void writeFinal(String name, String text) throws IOException {
         Path file = root.resolve(FINAL).resolve(name);
         new SavedFiles(file.resolveSibling(".").normalize(), "")

@@ -104,7 +104,12 @@ record CanaryCalls(LiveServer server, ServerKind kind, InstanceWriter writer, Ca
         return new Instances(server::once, kind);
     }
 
+    /** The key under which a config canary is stored. */
+    static ConfigKey configKey(Canary canary) {
+        return new ConfigKey("", Canary.GROUP, canary.name() + SUFFIX);
+    }
+
     private ServedConfig config() {
-        return new ServedConfig(Canary.GROUP, canary.name() + SUFFIX, kind);
+        return new ServedConfig(Canary.GROUP, configKey(canary).dataId(), kind);
     }
 }

@@ -28,8 +28,7 @@ record HttpContentClient(Function<String, NodeReader> nodes) implements ContentC
     /** Well below the 20 connections of a server's database pool. */
     private static final int PARALLEL = 4;
 
-    private static final ConfigKey CANARY =
-            new ConfigKey("", Canary.GROUP, new Canary(Canary.Kind.CONFIG, 1, false).name());
+    private static final ConfigKey CANARY = CanaryCalls.configKey(Canary.FIRST_CONFIG);
 
     private ConfigClient configs(String address) throws IOException {
         return new ConfigClient(nodes.apply(address).server(), nodes.apply(address).kind());

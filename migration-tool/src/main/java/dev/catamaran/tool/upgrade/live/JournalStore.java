@@ -5,6 +5,7 @@ import dev.catamaran.tool.home.DurableFiles;
 import dev.catamaran.tool.job.Claim;
 import dev.catamaran.tool.job.Job;
 import dev.catamaran.tool.job.Step;
+import dev.catamaran.tool.model.Refusal;
 import dev.catamaran.tool.records.ExportFile;
 import dev.catamaran.tool.records.ExportHeader;
 import dev.catamaran.tool.records.RecordSet;
@@ -13,6 +14,7 @@ import dev.catamaran.tool.upgrade.JobProgress;
 import dev.catamaran.tool.upgrade.JobProgress.StepResult;
 import dev.catamaran.tool.upgrade.JobStore;
 import dev.catamaran.tool.upgrade.Saved;
+import dev.catamaran.tool.upgrade.home.PackedGroups;
 import dev.catamaran.tool.upgrade.process.CommandProcess;
 import dev.catamaran.tool.upgrade.watch.Event;
 import java.io.FileOutputStream;
@@ -27,6 +29,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
@@ -198,6 +201,17 @@ record JournalStore(
         RecordSet set = RecordSet.of(records);
         ExportFile.write(
                 set, ExportHeader.of(set, source, version), CommandProcess.carriedFile(folder));
+    }
+
+    @Override
+    public Set<String> mergePacked(List<String> addresses, boolean withConfigs) throws IOException {
+        List<Path> archives =
+                addresses.stream().map(node -> CommandProcess.packedFile(folder, node)).toList();
+        try {
+            return PackedGroups.merge(archives, withConfigs, CommandProcess.mergedFile(folder));
+        } catch (Refusal damaged) {
+            throw new IOException(damaged.getMessage(), damaged);
+        }
     }
 
     @Override

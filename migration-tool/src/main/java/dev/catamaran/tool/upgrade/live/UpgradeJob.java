@@ -144,7 +144,7 @@ public record UpgradeJob(
             throws IOException, StepFailedException, InterruptedException {
         // the rollback of a single server takes no lock, and 0.5.0 shared no progress
         boolean mayBeHidden =
-                observer.addresses().size() == 1
+                observer.file().way().hasOutage()
                         && known(Optional.of(job))
                                 .filter(one -> one.progress().rollback())
                                 .isPresent();

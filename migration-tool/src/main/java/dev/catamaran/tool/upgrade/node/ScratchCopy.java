@@ -5,17 +5,20 @@ import dev.catamaran.tool.companion.InheritedEnvironment;
 import dev.catamaran.tool.companion.Nacos3Settings;
 import dev.catamaran.tool.companion.Plugins;
 import dev.catamaran.tool.companion.SuccessorSettings;
+import dev.catamaran.tool.derby.DerbySnapshot;
 import dev.catamaran.tool.live.ServerAddress;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.model.Refusal;
 import dev.catamaran.tool.records.RecordSet;
 import dev.catamaran.tool.schema.DatabaseSettings;
+import dev.catamaran.tool.upgrade.home.ClusterData;
 import dev.catamaran.tool.upgrade.home.StandaloneData;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.ZoneId;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -38,6 +41,7 @@ final class ScratchCopy implements AutoCloseable {
     private boolean ownStore;
     private boolean keepLogs;
     private boolean standalone;
+    private boolean offline;
     private int heapMb;
 
     private ScratchCopy(Path folder) {
@@ -98,7 +102,8 @@ final class ScratchCopy implements AutoCloseable {
         standalone = old.standalone();
         heapMb = old.process().map(process -> process.command().heapMb()).orElse(0);
 
-        ownStore = standalone && old.embedded();
+        offline = old.offline();
+        ownStore = (standalone || offline) && old.embedded();
         Map<String, String> overrides = overrides(address);
         settings.putAll(overrides);
 
@@ -165,8 +170,13 @@ final class ScratchCopy implements AutoCloseable {
         return ownStore;
     }
 
-    /** A single server's trial proves the conversion of its data too. */
+    /** Where the upgrade converts the data, the trial proves that conversion too. */
     void addData(Path home) throws IOException, Refusal {
+        if (offline) {
+            List<String> itself = List.of(new Member(host(), Integer.parseInt(port())).raft());
+            new ClusterData(itself, ZoneId.systemDefault(), DerbySnapshot.Reader.LATER)
+                    .convert(home.resolve("data"), folder.resolve("data"));
+        }
         if (standalone) {
             // a Nacos 1.3 shows its records only to the real conversion
             Path data = home.resolve("data");

@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade.plan;
 
+import dev.catamaran.tool.release.UpgradePolicy;
 import dev.catamaran.tool.upgrade.file.Way;
 import java.util.List;
 import java.util.Optional;
@@ -39,6 +40,15 @@ public record Finding(String node, String check, String evidence, String remedy)
 
     String problem() {
         return "%s%s: %s".formatted(check, node.isEmpty() ? "" : " at " + node, evidence);
+    }
+
+    public static Finding tooFewServers(int count) {
+        return new Finding(
+                "",
+                "too-few-servers",
+                "the cluster has %d of the three servers that it needs to go on while one is replaced"
+                        .formatted(count),
+                count == 2 ? UpgradePolicy.OFFLINE_OFFER : OTHER_WAYS);
     }
 
     /** Refuses the releases given to {@code upgrade init} where the way passes none. */

@@ -49,7 +49,8 @@ public record RunPlan(UpgradeFile file, List<Step> steps, boolean restarted) {
     }
 
     private boolean stopsAll() {
-        return steps.stream().anyMatch(step -> step.kind() == Kind.RESTORE);
+        return steps.stream().anyMatch(step -> step.kind() == Kind.RESTORE)
+                || (file.way() == Way.OFFLINE && restartsLeft() > 0);
     }
 
     private long restartsLeft() {
@@ -90,8 +91,8 @@ public record RunPlan(UpgradeFile file, List<Step> steps, boolean restarted) {
 
     private String gaps() {
         if (stopsAll()) {
-            return "no server answers for about two minutes, so all writes and publishes fail;"
-                    + " applications keep their cached lists and configs";
+            return "no server answers for %s minutes, so all writes and publishes fail; applications keep their cached lists and configs"
+                    .formatted(file.way() == Way.OFFLINE ? "one to three" : "about two");
         }
         if (restartsLeft() == 0) {
             return "none";
@@ -108,7 +109,7 @@ public record RunPlan(UpgradeFile file, List<Step> steps, boolean restarted) {
     }
 
     private String wayBack() {
-        if (file.way() == Way.SINGLE) {
+        if (file.way().hasOutage()) {
             return "possible even after the upgrade, until a cleanup removes the old release";
         }
         return steps.stream()

@@ -41,6 +41,6 @@ public final class SecondJob {
         }
         return UpgradePolicy.obstacle(new UpgradePolicy.Run(Method.ROLLING, from, to))
                 .flatMap(SwapPlanner::noWay)
-                .or(() -> SwapPlanner.untested(to, accepted));
+                .or(() -> SwapPlanner.untested(Method.ROLLING, to, accepted));
     }
 }

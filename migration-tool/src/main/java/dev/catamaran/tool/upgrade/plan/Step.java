@@ -66,7 +66,7 @@ public record Step(Kind kind, int number, String from, String to) {
         REBALANCE("even out the clients' gRPC connections"),
         REPLACE("stop Nacos %1$s, convert a copy of its data, and start %2$s"),
         ROLL_BACK("roll back: put Nacos %1$s back on one node"),
-        RETURN("roll back: stop Nacos %2$s, and start the old server with the current data"),
+        RETURN("roll back: stop Nacos %2$s, and start the old release with the current data"),
         RESTART("restart a server, the leader last"),
         SECURE_SETTINGS(
                 "change the settings that need no waiting, and prepare any change of secrets"),

@@ -19,7 +19,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
-/** Decides the steps of the rolling and the single way, in which Nacos replaces Nacos. */
+/** Decides the steps of the strategies in which Nacos replaces Nacos. */
 public final class SwapPlanner {
 
     private SwapPlanner() {}
@@ -42,11 +42,11 @@ public final class SwapPlanner {
         }
         MemberVersion from = oldest.get();
         MemberVersion target = version(releases.get(releases.size() - 1));
-        Run run = new Run(way == Way.SINGLE ? Method.SINGLE : Method.ROLLING, from, target);
+        Run run = new Run(Method.valueOf(way.name()), from, target);
         return clusterObstacle(cluster, run)
                 .or(() -> UpgradePolicy.obstacle(run).flatMap(SwapPlanner::noWay))
                 .or(() -> hopObstacle(from, target, hops(from, releases)))
-                .or(() -> untested(target, accepted))
+                .or(() -> untested(run.method(), target, accepted))
                 .stream()
                 .toList();
     }
@@ -65,8 +65,8 @@ public final class SwapPlanner {
     }
 
     /** Refuses a target that was never run, unless the operator accepts it. */
-    static Optional<Finding> untested(MemberVersion target, Set<String> accepted) {
-        return UpgradePolicy.untested(target)
+    static Optional<Finding> untested(Method method, MemberVersion target, Set<String> accepted) {
+        return UpgradePolicy.untested(method, target)
                 .filter(one -> !accepted.contains(one.id()))
                 .map(one -> new Finding("", one.id(), one.reason(), one.remedy()));
     }
@@ -79,6 +79,11 @@ public final class SwapPlanner {
                             "the server runs in cluster mode",
                             "write the file again with catamaran upgrade init; for a cluster of"
                                     + " one, use parallel clusters, as catamaran plan describes");
+        }
+        if (run.method() == Method.OFFLINE) {
+            return cluster.running(Software.CATAMARAN).isEmpty()
+                    ? Optional.empty()
+                    : noWay("a staged upgrade has begun", "finish it, or roll it back");
         }
         if (Method.of(false, run.from()) != Method.ROLLING
                 || !cluster.running(Software.CATAMARAN).isEmpty()) {
@@ -128,12 +133,13 @@ public final class SwapPlanner {
             steps.add(step.apply(Kind.SCHEMA));
         }
         steps.add(step.apply(Kind.PROVE));
-        if (way == Way.SINGLE) {
+        // also offline: after a cold start, Nacos 2.0 would copy its older 1.x store over the other
+        if (doubleWrite) {
+            steps.add(step.apply(Kind.DOUBLE_WRITE));
+        }
+        if (way.hasOutage()) {
             steps.add(step.apply(Kind.REPLACE));
         } else {
-            if (doubleWrite) {
-                steps.add(step.apply(Kind.DOUBLE_WRITE));
-            }
             steps.addAll(rolls(cluster, oldest, check.releases()));
             steps.add(step.apply(Kind.REBALANCE));
         }

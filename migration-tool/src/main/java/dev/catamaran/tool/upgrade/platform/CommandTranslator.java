@@ -1,6 +1,7 @@
 package dev.catamaran.tool.upgrade.platform;
 
 import dev.catamaran.judgement.MemberVersion;
+import dev.catamaran.tool.companion.JavaTimeZone;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.schema.SchemaAddition;
@@ -117,6 +118,10 @@ public final class CommandTranslator implements Platform {
             case PREPARE_NEW -> change(request, DataChange.SET_ASIDE);
             case RETURN_DERBY -> change(request, DataChange.RETURN_DERBY);
             case RETURN_RECORDS -> change(request, DataChange.RETURN_RECORDS);
+            case PACK_OLD -> change(request, DataChange.PACK_OLD);
+            case PACK_NEW -> change(request, DataChange.PACK_NEW);
+            case RETURN_PACKED -> change(request, DataChange.RETURN_PACKED);
+            case PUT_BACK -> change(request, DataChange.PUT_BACK);
             case START_COMPANION -> start(request, ServerRole.COMPANION);
             case START_NACOS1 -> start(request, ServerRole.NACOS1);
             case START_CATAMARAN -> start(request, ServerRole.MEMBER);
@@ -124,7 +129,10 @@ public final class CommandTranslator implements Platform {
             case START_NEW -> start(request, ServerRole.NEW);
             case START_SAME -> start(request, ServerRole.SAME);
             case START_OLD -> {
-                change(request, DataChange.PUT_BACK);
+                // an offline upgrade puts the data back everywhere before any server starts
+                if (context.file().way() != Way.OFFLINE) {
+                    change(request, DataChange.PUT_BACK);
+                }
                 start(request, ServerRole.OLD);
             }
             case STOP_COMPANION -> {
@@ -189,6 +197,24 @@ public final class CommandTranslator implements Platform {
             options.add("--address=" + node.host() + ":" + port);
             records = Optional.of(CommandProcess.carriedFile(context.job())).filter(Files::exists);
         }
+        if (context.file().way() == Way.OFFLINE) {
+            options.add("--members=" + String.join(",", context.file().addresses()));
+            control.savedSettings(request.address())
+                    .flatMap(JavaTimeZone::of)
+                    .ifPresent(zone -> options.add("--zone=" + zone));
+            if (change == DataChange.PACK_NEW) {
+                options.add("--earlier=" + control.savedRelease(request.address()).orElse(""));
+            }
+            records =
+                    switch (change) {
+                        case SET_ASIDE, RETURN_PACKED ->
+                                Optional.of(CommandProcess.mergedFile(context.job()));
+                        case PACK_OLD ->
+                                Optional.of(CommandProcess.carriedFile(context.job()))
+                                        .filter(Files::exists);
+                        default -> Optional.empty();
+                    };
+        }
         control.changeData(request, change, options, records);
     }
 
@@ -196,7 +222,7 @@ public final class CommandTranslator implements Platform {
             throws IOException, StepFailedException, InterruptedException {
         // such a server would expire live instances while it starts, although the checks are paused
         boolean ignoresPause =
-                context.file().way() != Way.SINGLE
+                !context.file().way().hasOutage()
                         && NacosReleases.is(request.from(), NacosReleases::ignoresStoredSwitches);
         control.start(request, server, ignoresPause ? "NACOS_NAMING_USE_NEW_RAFT_FIRST=true" : "");
         started.put(request.command() + " " + request.address(), new Start(request, server));

@@ -24,6 +24,12 @@ public enum DataChange {
     RETURN_DERBY,
     /** Writes the persistent records of a single server's target into the old release's data. */
     RETURN_RECORDS,
+    /** Writes the converted raft groups of a cluster's server to standard output. */
+    PACK_OLD,
+    /** The same for the target's data, in a rollback. */
+    PACK_NEW,
+    /** Writes the merged output of {@link #PACK_NEW} into the old release's data. */
+    RETURN_PACKED,
     /** Restores the data that {@link #SET_ASIDE} saved, and moves the target's data away. */
     PUT_BACK;
 

@@ -23,9 +23,14 @@ public interface ServerControl extends PlatformInspector {
     /** The settings that the check has saved of a node, unless they are kept on that node. */
     Optional<ProcessSettings> savedSettings(String address) throws IOException;
 
-    /** The release that those settings were read from. */
+    @Override
     default Optional<String> savedRelease(String address) throws IOException, InterruptedException {
         return savedSettings(address).map(ProcessSettings::version);
+    }
+
+    @Override
+    default boolean runsCommandsSideBySide() {
+        return true;
     }
 
     /** Fails unless Catamaran runs on the node. */

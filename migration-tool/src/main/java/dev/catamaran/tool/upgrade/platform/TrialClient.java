@@ -72,7 +72,8 @@ public class TrialClient {
             throws IOException {
         boolean derby = Boolean.TRUE.equals(settings.derby());
         Credentials login = settings.logins() ? admin : Credentials.NONE;
-        Credentials trialLogin = derby ? Credentials.NONE : login;
+        Credentials trialLogin =
+                derby && !settings.usesAuthenticationPlugin() ? Credentials.NONE : login;
         TrialComparison comparison =
                 TrialComparison.begin(
                         node, contextPath, login, comparesContent() && !derby, sample);

@@ -68,8 +68,9 @@ public record CommandProcess(Path directory, Path folder, Duration limit) implem
             awaitCommandOfKilledDriver();
             Path log = logFile(folder, name, address);
             Files.createDirectories(log.getParent());
-            if (name == CommandName.PACK_RECORDS) {
-                Files.deleteIfExists(records());
+            Optional<Path> output = output(name, address);
+            if (output.isPresent()) {
+                Files.deleteIfExists(output.get());
             }
             Input all =
                     out -> {
@@ -79,11 +80,11 @@ public record CommandProcess(Path directory, Path folder, Duration limit) implem
                         }
                     };
             for (List<String> arguments : lists) {
-                run(what, builder(name, arguments, log), all, log);
+                run(what, builder(arguments, output.orElse(log), log), all, log);
             }
-            if (name == CommandName.PACK_RECORDS) {
-                DurableFiles.sync(records());
-                if (Files.size(records()) == 0) {
+            if (output.isPresent()) {
+                DurableFiles.sync(output.get());
+                if (Files.size(output.get()) == 0) {
                     throw new StepFailedException(
                             what
                                     + " printed nothing. It must write the records to standard"
@@ -110,8 +111,26 @@ public record CommandProcess(Path directory, Path folder, Duration limit) implem
         return folder.resolve("leader-records");
     }
 
-    private ProcessBuilder builder(CommandName name, List<String> arguments, Path log) {
-        Path out = name == CommandName.PACK_RECORDS ? records() : log;
+    /** The converted raft groups of one server in an offline upgrade. */
+    public static Path packedFile(Path job, String address) {
+        return job.resolve("packed-" + address.replaceAll("[^\\w.-]", "_") + ".zip");
+    }
+
+    /** The newest of those groups, on which every server starts. */
+    public static Path mergedFile(Path job) {
+        return job.resolve("merged.zip");
+    }
+
+    /** Where a command that writes data has its standard output. */
+    private Optional<Path> output(CommandName name, String address) {
+        return switch (name) {
+            case PACK_RECORDS -> Optional.of(records());
+            case PACK_OLD, PACK_NEW -> Optional.of(packedFile(folder, address));
+            default -> Optional.empty();
+        };
+    }
+
+    private ProcessBuilder builder(List<String> arguments, Path out, Path log) {
         return new ProcessBuilder(arguments)
                 .directory(directory.toFile())
                 .redirectError(Redirect.appendTo(log.toFile()))

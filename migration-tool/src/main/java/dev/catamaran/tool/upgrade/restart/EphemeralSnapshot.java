@@ -62,6 +62,8 @@ record EphemeralSnapshot(List<InstanceRecord> instances) {
         if (!saved.isEmpty()
                 && restart.barrier().renew()
                 && (restart.resumedAt() == Stage.SERVING
+                        || (restart.facts().has(RestartFacts.Condition.OFFLINE)
+                                && restart.resumedAt() != Stage.STARTED)
                         || observer.inventory(restart.node()).registered().isEmpty())) {
             new EphemeralSnapshot(saved).restore(observer, restart.client(), restart.node());
         }

@@ -4,7 +4,6 @@ import dev.catamaran.tool.model.UpgradeLock;
 import dev.catamaran.tool.upgrade.Observer;
 import dev.catamaran.tool.upgrade.PlatformInspector;
 import dev.catamaran.tool.upgrade.StepFailedException;
-import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import dev.catamaran.tool.upgrade.plan.NodeState;
@@ -170,8 +169,8 @@ public record Holds(List<Hold> all) {
         List<String> entries = new ArrayList<>();
         List<Finding> questions = new ArrayList<>();
         for (Hold hold : all) {
-            if (hold.isSwitch() && observer.file().way() == Way.SINGLE) {
-                // a single server's job turns no switch off
+            if (hold.isSwitch() && observer.file().way().hasOutage()) {
+                // a job that stops all servers turns no switch off
                 continue;
             }
             List<String> found = new ArrayList<>(find(hold, observer, platform));

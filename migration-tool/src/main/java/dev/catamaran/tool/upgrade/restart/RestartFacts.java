@@ -33,6 +33,8 @@ record RestartFacts(
     /** What may hold for the installation or the job. */
     enum Condition {
         PACKET_FILTER,
+        /** All servers of the cluster are replaced at once. */
+        OFFLINE,
         /** The address of a stopped server refuses connections. That of a container vanishes. */
         STOPPED_ADDRESS_REFUSES,
         CONFIGS,

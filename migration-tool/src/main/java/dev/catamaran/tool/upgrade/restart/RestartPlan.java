@@ -37,7 +37,13 @@ final class RestartPlan {
     static List<Action> of(RestartFacts facts) {
         RestartPlan plan = new RestartPlan(facts);
         switch (facts.step().kind()) {
-            case REPLACE, RETURN -> plan.restartSingleServer();
+            case REPLACE, RETURN -> {
+                if (facts.has(Condition.OFFLINE)) {
+                    plan.replaceAllServers();
+                } else {
+                    plan.restartSingleServer();
+                }
+            }
             case RESTORE -> plan.restartAllServers();
             case RESTART -> {
                 if (facts.cluster().nodes().size() == 1) {
@@ -48,7 +54,11 @@ final class RestartPlan {
             }
             default -> plan.restartOneOfACluster();
         }
-        plan.addIf(facts.is(UNDO), Action.command(CommandName.AFTER_NODE, Stage.STARTED));
+        plan.addIf(
+                facts.is(UNDO),
+                facts.has(Condition.OFFLINE)
+                        ? AllServers.command(CommandName.AFTER_NODE, Stage.STARTED)
+                        : Action.command(CommandName.AFTER_NODE, Stage.STARTED));
         return List.copyOf(plan.actions);
     }
 
@@ -232,6 +242,38 @@ final class RestartPlan {
         add(Outage.END);
         addIf(facts.is(ROLLBACK), SingleServerData.RELEASE_OLD_JOB);
         add(Readiness.AWAIT_READY, CatchUp.REFRESH_LISTS, EphemeralSnapshot.RESTORE_EDITS);
+        addIf(!goesBack(), Readiness.REQUIRE_FINGERPRINT);
+        add(awaitProbes(), Readiness.SETTLE);
+    }
+
+    /** An undo returns to the untouched data, because no client has reached the target. */
+    private void replaceAllServers() {
+        boolean keepsTargetsWrites = facts.is(ROLLBACK) && facts.has(Condition.TARGET_STARTED);
+
+        addIf(facts.is(ROLLBACK), AllServers.command(CommandName.CHECK_NODE, Stage.STOPPED));
+        addIf(facts.is(ROLLBACK), ClusterTransfer.REQUIRE_RETURNABLE);
+        addIf(facts.is(UPGRADE), AllServers.command(CommandName.BACKUP_RUNNING, Stage.SERVING));
+        add(AllServers.command(CommandName.BEFORE_NODE, Stage.STOPPED));
+        addIf(facts.is(ROLLBACK), SingleServerData.SAVE_CONTENT);
+        addIf(facts.is(UPGRADE), SingleServerData.SAVE_RECORDS);
+        addIf(facts.is(ROLLBACK), SingleServerData.TRY_SAVE_RECORDS);
+        addIf(!facts.is(UNDO), EphemeralSnapshot.SAVE);
+        add(Outage.BEGIN, AllServers.CLOSE);
+        addIf(facts.is(UPGRADE), AllServers.QUIESCE);
+        add(AllServers.STOP);
+        addIf(facts.is(UPGRADE), ClusterTransfer.CONVERT);
+        addIf(keepsTargetsWrites, ClusterTransfer.RETURN);
+        addIf(goesBack(), AllServers.command(CommandName.PUT_BACK, Stage.STOPPED));
+        add(AllServers.START, Readiness.AWAIT_SERVING);
+        addIf(goesBack(), Restoration.AWAIT_RAFT_CHANGE, DoubleWrite.KEEP_CLOSED);
+        addIf(facts.is(UPGRADE), ClusterTransfer.COMPARE);
+        addIf(
+                keepsTargetsWrites && facts.leaving().is(Software.NACOS_3),
+                DefaultNamespace.CARRY_BACK);
+        addIf(keepsTargetsWrites, SingleServerData.VERIFY_RECORDS);
+        add(EphemeralSnapshot.RESTORE, AllServers.ADMIT, Outage.END);
+        addIf(facts.is(ROLLBACK), SingleServerData.RELEASE_OLD_JOB);
+        add(EphemeralSnapshot.RESTORE_EDITS, AllServers.AWAIT_CLIENTS, Readiness.AWAIT_READY);
         addIf(!goesBack(), Readiness.REQUIRE_FINGERPRINT);
         add(awaitProbes(), Readiness.SETTLE);
     }

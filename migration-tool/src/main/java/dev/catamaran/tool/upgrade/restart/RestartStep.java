@@ -9,6 +9,7 @@ import dev.catamaran.tool.upgrade.RunningJob;
 import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
+import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.gate.Gate;
 import dev.catamaran.tool.upgrade.gate.Watcher;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
@@ -34,6 +35,7 @@ import java.util.function.Predicate;
  */
 public final class RestartStep {
 
+    private final RunContext context;
     private final Observer observer;
     private final RunningJob job;
     private final Gate gate;
@@ -41,6 +43,7 @@ public final class RestartStep {
     private final RestartRunner runner;
 
     public RestartStep(RunContext context) {
+        this.context = context;
         observer = context.observer();
         job = context.job();
         gate = context.gate();
@@ -56,6 +59,8 @@ public final class RestartStep {
             runner.run(
                     facts(observer.addresses().get(0), observer.state()),
                     job.has(Mark.ALL_STOPPED) ? Stage.STOPPED : Stage.SERVING);
+        } else if (isOffline()) {
+            replaceAll();
         } else if (job.has(Mark.NODE) || chooseNode()) {
             restart(job.mark(Mark.NODE).orElseThrow());
         }
@@ -70,6 +75,14 @@ public final class RestartStep {
     public String undo(Consumer<String> announce)
             throws IOException, StepFailedException, InterruptedException {
         String node = job.mark(Mark.NODE).orElseThrow();
+        if (isOffline()) {
+            if (!AllServers.hasBegun(job, observer, coming().start())) {
+                AllServers.requireUnreached(context);
+            }
+            announce.accept("all servers return to " + coming().title());
+            replaceAll();
+            return "every server runs %s on its untouched data again".formatted(coming().title());
+        }
         if (!job.hasRun(leaving().stop(), node)) {
             UndoGuard.requireStop(observer, job, gate, node);
         }
@@ -87,7 +100,33 @@ public final class RestartStep {
         CommandName stop = ManagedServer.earlier(job.step()).stop();
         String node = job.mark(Mark.NODE).orElse("");
         return job.hasRun(stop, node)
+                || (isOffline() && job.hasBegun(stop, node))
                 || (job.hasBegun(stop, node) && observer.cluster().node(node).runs(Software.NONE));
+    }
+
+    private boolean isOffline() {
+        return observer.file().way() == Way.OFFLINE;
+    }
+
+    /** The first node stands for all, in the journal and for the actions that need one server. */
+    private void replaceAll() throws IOException, StepFailedException, InterruptedException {
+        String first = observer.addresses().get(0);
+        if (!job.has(Mark.NODE)) {
+            gate.awaitReady(job.step());
+            gate.takeBaseline();
+            job.set(Mark.NODE, first);
+            job.share();
+        }
+        gate.takeBaselineFromAnyNode();
+        ClusterState cluster = observer.state();
+        if (purpose() == Purpose.ROLLBACK
+                && (SingleServerData.wasUpgraded(job)
+                        || !cluster.where(leaving().runs()).isEmpty())) {
+            job.set(Mark.TARGET_STARTED);
+        }
+        runner.run(
+                facts(first, cluster),
+                AllServers.resume(observer, job, cluster, leaving(), coming()));
     }
 
     private Purpose purpose() {
@@ -239,6 +278,7 @@ public final class RestartStep {
                 condition ->
                         !switch (condition) {
                             case PACKET_FILTER -> file.packetFilter();
+                            case OFFLINE -> isOffline();
                             case STOPPED_ADDRESS_REFUSES -> job.inspector().refusesWhileStopped();
                             case CONFIGS -> file.hasConfigs();
                             case COMPANION -> file.companion().isPresent();

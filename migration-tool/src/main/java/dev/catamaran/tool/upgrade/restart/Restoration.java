@@ -39,7 +39,16 @@ record Restoration(Restart restart, Observer observer, RunningJob job, List<Stri
             Action.always("start-all", restart -> of(restart).startServers());
 
     static final Action AWAIT_RAFT =
-            Action.always("await-raft", restart -> of(restart).awaitRaft());
+            Action.always(
+                    "await-raft",
+                    restart -> {
+                        of(restart).awaitRaft();
+                        restart.gate().canaries().check();
+                    });
+
+    /** The same without canaries, which would overwrite the last write before the stop. */
+    static final Action AWAIT_RAFT_CHANGE =
+            Action.always(AWAIT_RAFT.name(), restart -> of(restart).awaitRaft());
 
     static final Action ADMIT_CLIENTS =
             Action.always("admit-clients-everywhere", restart -> of(restart).admitClients());
@@ -95,7 +104,6 @@ record Restoration(Restart restart, Observer observer, RunningJob job, List<Stri
                                     ? List.of()
                                     : List.of("it has not heard from all peers"));
         }
-        restart.gate().canaries().check();
     }
 
     private void admitClients() throws StepFailedException, InterruptedException {

@@ -221,7 +221,8 @@ final class SingleServerData {
                                 ? List.of()
                                 : List.of("it lacks the last write before the stop");
         if (startsEmpty
-                || !job.hasRun(CommandName.RETURN_RECORDS, node)
+                || !(job.hasRun(CommandName.RETURN_RECORDS, node)
+                        || job.hasRun(CommandName.RETURN_PACKED, node))
                 || !observer.poll(node + " to show the returned records", READ_LIMIT, returned)
                         .isEmpty()) {
             // a job that has taken over lacks the reading, and can only report the loss

@@ -8,7 +8,6 @@ import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.upgrade.TrafficControl;
 import dev.catamaran.tool.upgrade.TrafficControl.Access;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
-import dev.catamaran.tool.upgrade.file.Way;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
@@ -202,7 +201,7 @@ public final class PacketFilter implements TrafficControl {
         variables.put("pid", network.get().pid());
         variables.put("name", "catamaran_" + server.port() + rules.suffix());
         InetAddress ip = nodes.resolve(address);
-        variables.put("address", file.way() == Way.SINGLE ? "" : ip.getHostAddress());
+        variables.put("address", file.way().hasOutage() ? "" : ip.getHostAddress());
         Probes probes = network.get().probes();
         variables.put("kubelet", probes.node());
         variables.put(
@@ -280,7 +279,7 @@ public final class PacketFilter implements TrafficControl {
 
     /** What applications notice of the delay of writes, or of its absence. */
     public static List<String> describeDelay(UpgradeFile file, boolean delays) {
-        if (file.way() == Way.SINGLE) {
+        if (file.way().hasOutage()) {
             return List.of();
         }
         return List.of(

@@ -6,6 +6,7 @@
 #   home user unit           the old Nacos; the unit is "none" for a bare startup.sh
 #   layout                   in-place or separate; only the script of that name is sent
 #   mode                     cluster or standalone
+#   offline                  not empty if all servers of a cluster stop together
 #   java dir nacos2 heap     as in the upgrade file
 #   suffix                   tells the units of several nodes on one host apart
 #   system_root              where /etc and /var are; only tests set it

@@ -56,7 +56,7 @@ settings() {
     fi
     as_user env JAVA_HOME="$java" HOME="$dir" CATAMARAN_OLD_ENVIRON="$environ" CATAMARAN_OLD_UNIT="$unit" \
         CATAMARAN_VIA_FOLDERS="${via_folders:-}" "$dir/catamaran/bin/catamaran" upgrade settings "$home" \
-        ${pid:+--pid "$pid"} --nacos "$nacos2" --address "$address" --save "$dir/settings.json" "$@"
+        ${pid:+--pid "$pid"} ${offline:+--offline} --nacos "$nacos2" --address "$address" --save "$dir/settings.json" "$@"
 }
 
 # settings_via RELEASES OPTION...: also looks for the server's plugins in the releases that a roll passes.

@@ -2,7 +2,7 @@
 # Keeps callers away from a Nacos server, in an nftables table or iptables chains of its own. The rules
 # only ever refuse or drop, and expire by themselves. Prints the program that it used, or "none".
 #
-#   action       who may call: everyone, peers, http_peers, driver, starting or isolated
+#   action       who may call: everyone, peers, only_peers, http_peers, driver, starting or isolated
 #                delay drops clients' naming writes, which TCP then sends again
 #                proxy keeps this machine's proxies from the server, which may run elsewhere
 #                probe changes nothing, and also prints the load balancers and its own rules that it sees
@@ -74,7 +74,9 @@ fence_rules() {
     [[ $action = *peers ]] || rule in reject port="$port"
     for one in $peers; do rule in return from="$one" port="$port"; done
     [[ $action != http_peers && $action != starting ]] || rule in reject port=$between syn
-    for one in "$port" $grpc; do rule in reject port="$one" syn; done
+    for one in "$port" $grpc; do
+        if [ "$action" = only_peers ]; then rule in reject port="$one"; else rule in reject port="$one" syn; fi
+    done
 }
 
 # drop_writes CHAIN MATCH...

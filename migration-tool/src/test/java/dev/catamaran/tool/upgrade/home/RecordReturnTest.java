@@ -76,7 +76,7 @@ class RecordReturnTest {
         StandaloneData.writeGroups(
                 RecordSet.of(RegistryTable.of(List.of(OLD))),
                 old.resolve(GroupFolder.RAFT),
-                "172.17.0.2:7848");
+                List.of("172.17.0.2:7848"));
         // as a run leaves it that was killed between two moves
         HomeCopy.remove(old.resolve(GroupFolder.RAFT).resolve(GroupPayloads.INSTANCE_METADATA));
 

@@ -47,7 +47,7 @@ class RefusalsTest {
                                                                 .toList())))
                                 : Optional.ofNullable(objects.get(kind));
         return WorkloadFindings.of(
-                new Workload(set, "server"), Fixtures.TARGET, reader, Set.of(accepted));
+                new Workload(set, "server"), Fixtures.TARGET, reader, false, Set.of(accepted));
     }
 
     @Test

@@ -52,7 +52,7 @@ class ManualCommandsTest {
                                 "upgrade.yaml", Example.SYSTEMD.text(members, "/nacos"))));
         CheckResult check =
                 new CheckResult(List.of(), List.of(), List.of(), List.of("2.5.2"), false, Map.of());
-        for (Way way : List.of(Way.ROLLING, Way.SINGLE)) {
+        for (Way way : List.of(Way.ROLLING, Way.SINGLE, Way.OFFLINE)) {
             ClusterState servers = running(way == Way.SINGLE ? 1 : 3, Software.NACOS_2, "2.2.3");
             PLANS.put(way.key(), SwapPlanner.upgrade(servers, way, check, false));
         }

@@ -103,6 +103,10 @@ class PlanAgreesWithDriverTest {
             return refusals;
         }
 
+        List<Finding> offlineRefusals(String from, String to, Set<String> accepted) {
+            return SwapPlanner.obstacles(running(from), Way.OFFLINE, List.of(to), accepted);
+        }
+
         boolean accepts(String from, String to) {
             return refusals(from, to, UNTESTED).isEmpty();
         }
@@ -142,6 +146,15 @@ class PlanAgreesWithDriverTest {
             assertThat(targets).as(pair).containsExactly(to);
         } else if (servers.accepts(from, "2.5.2") && servers.accepts("2.5.2", to)) {
             assertThat(targets).as(pair).containsExactly("2.5.2", to);
+        } else if (servers.count() > 1 && servers.offlineRefusals(from, to, UNTESTED).isEmpty()) {
+            assertThat(targets).as(pair).containsExactly(to);
+            assertThat(commands.get(0)).as(pair).contains("--offline");
+            assertThat(
+                            servers.offlineRefusals(
+                                    from, to, Set.copyOf(matches("--accept (\\S+)", commands))))
+                    .as(pair)
+                    .isEmpty();
+            return;
         } else {
             assertThat(targets).as(pair).isEmpty();
             if (!version(to).below2()) {

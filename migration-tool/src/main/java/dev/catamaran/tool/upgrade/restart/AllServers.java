@@ -1,0 +1,209 @@
+package dev.catamaran.tool.upgrade.restart;
+
+import dev.catamaran.tool.upgrade.Mark;
+import dev.catamaran.tool.upgrade.Observer;
+import dev.catamaran.tool.upgrade.RunningJob;
+import dev.catamaran.tool.upgrade.StepFailedException;
+import dev.catamaran.tool.upgrade.TrafficControl;
+import dev.catamaran.tool.upgrade.file.CommandName;
+import dev.catamaran.tool.upgrade.plan.ClusterState;
+import dev.catamaran.tool.upgrade.plan.NodeState;
+import dev.catamaran.tool.upgrade.watch.Expectation;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/** Stops and starts all servers of a cluster together, in an offline upgrade. */
+final class AllServers {
+
+    private static final long LAST_WRITES_MS = 1_000;
+    private static final long RECONNECT_MS = 15_000;
+
+    static final Action CLOSE = Action.always("close-everywhere", AllServers::close);
+
+    /**
+     * Lets the last writes reach both stores of Nacos 2.0, and empties the log of a cluster on
+     * Derby. After an undo, Nacos 2.0 can answer "not found" for a config that it has replayed.
+     */
+    static final Action QUIESCE =
+            Action.whileServing(
+                    "finish-writes",
+                    restart -> {
+                        restart.pauseUntil(restart.nowMs() + LAST_WRITES_MS);
+                        if (!restart.job().usesMysql()) {
+                            // each server numbers its own history, which so cannot explain a later
+                            // change
+                            restart.gate().content(restart.step()).saveLastServed(restart.node());
+                            RaftSnapshots.takeAtEveryServer(restart.observer(), restart.job());
+                        }
+                    });
+
+    static final Action STOP = Action.unlessStarted("stop-everywhere", AllServers::stop);
+
+    /** A server on Derby opens its port only once a majority has started. */
+    static final Action START =
+            Action.always("start-everywhere", AllServers::start).writing(Mark.ANSWERED);
+
+    static final Action ADMIT =
+            Action.always(
+                    Restoration.ADMIT_CLIENTS.name(),
+                    restart -> {
+                        noteReachable(restart);
+                        for (String node : restart.observer().addresses()) {
+                            restart.barrier().open(node);
+                        }
+                    });
+
+    /**
+     * Until gRPC clients have reconnected, their missing instances belong to the planned outage.
+     */
+    static final Action AWAIT_CLIENTS =
+            Action.always(
+                    "await-clients",
+                    restart -> {
+                        long endMs = restart.nowMs() + RECONNECT_MS;
+                        if (restart.facts().is(RestartFacts.Purpose.UPGRADE)
+                                && !restart.job().usesMysql()
+                                && restart.resumedAt() != Stage.STARTED) {
+                            // the gate must date changes by the history of the new servers
+                            restart.gate().content(restart.step()).saveLastServed(restart.node());
+                        }
+                        restart.pauseUntil(endMs);
+                    });
+
+    private AllServers() {}
+
+    static Action command(CommandName command, Stage lastStage) {
+        return new Action(
+                command.key() + "-everywhere",
+                lastStage,
+                Set.of(),
+                Set.of(),
+                restart -> restart.job().onceAtAllNodesTogether(command));
+    }
+
+    static boolean hasBegun(RunningJob job, Observer observer, CommandName command) {
+        return observer.addresses().stream().anyMatch(node -> job.hasBegun(command, node));
+    }
+
+    /**
+     * How far an earlier run has got. Until the next release has been started, a server that runs
+     * again is stopped again, and the conversion is repeated.
+     */
+    static Stage resume(
+            Observer observer,
+            RunningJob job,
+            ClusterState cluster,
+            ManagedServer leaving,
+            ManagedServer coming)
+            throws IOException {
+        if (hasBegun(job, observer, coming.start())
+                || cluster.where(coming.runs().negate()).isEmpty()) {
+            return Stage.STARTED;
+        }
+        List<String> running = cluster.where(leaving.runs());
+        for (String node : running) {
+            job.forget(List.of(leaving.stop()), node);
+        }
+        if (running.size() == cluster.nodes().size()) {
+            return Stage.SERVING;
+        }
+        return hasBegun(job, observer, leaving.stop()) ? Stage.STOPPED : Stage.DOWN;
+    }
+
+    /** Fails if an undo could lose a write, since it returns to the data from before the stop. */
+    static void requireUnreached(RunContext context) throws IOException, StepFailedException {
+        RunningJob job = context.job();
+        Observer observer = context.observer();
+        List<String> answering = observer.state().where(ManagedServer.later(job.step()).runs());
+        if (job.has(Mark.REACHABLE) || !context.barrier().closedNodes().containsAll(answering)) {
+            job.set(Mark.REACHABLE);
+            throw new StepFailedException.NoReturn(
+                    "The step was not undone: clients could reach the new servers, which may have"
+                            + " acknowledged writes. catamaran upgrade rollback returns with those"
+                            + " writes.");
+        }
+    }
+
+    private static void noteReachable(Restart restart) throws IOException, InterruptedException {
+        if (restart.facts().is(RestartFacts.Purpose.UPGRADE)
+                && !restart.job().has(Mark.REACHABLE)) {
+            restart.job().set(Mark.REACHABLE);
+            restart.job().share();
+        }
+    }
+
+    private static void close(Restart restart)
+            throws IOException, StepFailedException, InterruptedException {
+        restart.watcher().expect(Expectation.OUTAGE);
+        for (NodeState node : restart.facts().cluster().nodes()) {
+            if (restart.resumedAt() == Stage.STARTED
+                    && restart.facts().coming().runs().test(node)) {
+                // the rules of an earlier run have expired, and a second outage would help nobody
+                noteReachable(restart);
+            } else {
+                restart.barrier().restrict(node.address(), TrafficControl.Access.ONLY_PEERS);
+            }
+        }
+    }
+
+    private static void stop(Restart restart)
+            throws IOException, StepFailedException, InterruptedException {
+        Observer observer = restart.observer();
+        ManagedServer server = restart.facts().leaving();
+        restart.job().onceAtAllNodesTogether(server.stop());
+        for (String node : observer.addresses()) {
+            // a call to the address of a stopped container would wait for its timeout
+            if (!restart.job().inspector().isStopped(node)) {
+                observer.await(
+                        "%s to stop at %s".formatted(server.title(), node),
+                        observer.file().times().command(),
+                        () ->
+                                server.runs().test(observer.cluster().node(node))
+                                        ? List.of("it still answers. Does a supervisor restart it?")
+                                        : List.of());
+            }
+        }
+    }
+
+    private static void start(Restart restart)
+            throws IOException, StepFailedException, InterruptedException {
+        Observer observer = restart.observer();
+        RunningJob job = restart.job();
+        ManagedServer server = restart.facts().coming();
+        // starting a running server changes nothing, and one may have ended since an earlier run
+        for (String node : restart.facts().cluster().where(server.runs().negate())) {
+            job.forget(List.of(server.start()), node);
+        }
+        if (restart.facts().is(RestartFacts.Purpose.UPGRADE)) {
+            job.set(Mark.ANSWERED);
+        }
+        job.onceAtAllNodesTogether(server.start());
+        // a new container or pod has no rules yet
+        restart.barrier().renew();
+        restart.watcher()
+                .alarm()
+                .follow(server.start(), observer.addresses().toArray(String[]::new));
+        observer.await(
+                "every server to answer",
+                observer.file().times().start(),
+                () -> silent(restart, server));
+    }
+
+    private static List<String> silent(Restart restart, ManagedServer server)
+            throws IOException, InterruptedException {
+        if (!restart.barrier().closedNodes().containsAll(restart.observer().addresses())) {
+            restart.barrier().renew();
+        }
+        List<String> silent = new ArrayList<>();
+        for (NodeState node : restart.observer().state().nodes()) {
+            if (!server.runs().test(node)) {
+                silent.add(node.address() + ": " + String.join("; ", node.problems()));
+            } else if (!restart.barrier().closedNodes().contains(node.address())) {
+                noteReachable(restart);
+            }
+        }
+        return silent;
+    }
+}
