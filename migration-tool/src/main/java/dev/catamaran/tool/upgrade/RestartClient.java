@@ -46,6 +46,10 @@ public interface RestartClient extends ClusterReader.RestartReader {
     /** Those of these connections of which a server has a replica; none if it cannot tell. */
     Set<String> replicas(String address, Set<String> connections) throws IOException;
 
+    /** Those of these ephemeral instances that do not belong to a gRPC connection. */
+    List<InstanceRecord> registeredOverHttp(String address, List<InstanceRecord> instances)
+            throws IOException;
+
     /** Has a server drop its replicas of other servers' connections, so that it gets them anew. */
     void dropReplicas(String address, Set<String> connections) throws IOException;
 

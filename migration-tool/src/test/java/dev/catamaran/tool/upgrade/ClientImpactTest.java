@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a run says about its effect on clients, beforehand and afterwards. */
 class ClientImpactTest {
-    private static String summary(Simulation run, Result result) {
+    static String summary(Simulation run, Result result) {
         return String.join(
                 "\n",
                 new UpgradeReport("job", List.of(), result, run.timeline, List.of(), List.of())

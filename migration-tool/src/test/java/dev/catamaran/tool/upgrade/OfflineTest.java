@@ -69,6 +69,18 @@ class OfflineTest {
     }
 
     @Test
+    void theSummaryTellsAFailedAttemptsOutageFromThePlannedOne() {
+        Simulation run = cluster(1, 2, "1.4.2");
+        run.cluster.swaps.hangingNode = "10.0.0.2:8848";
+        run.upgrade();
+        run.cluster.swaps.hangingNode = "";
+
+        assertThat(ClientImpactTest.summary(run, run.upgrade()))
+                .containsPattern(
+                        "for \\d\\d? s, during the planned restart, and for \\d{3} s in a failed");
+    }
+
+    @Test
     void aTargetThatClientsCouldReachIsNotUndoneButRolledBack() {
         Simulation run = cluster(1, 3, "1.4.2");
         run.cluster.restarts.hasFilter = false;

@@ -345,6 +345,12 @@ final class SimulatedRestarts implements RestartClient, TrafficControl {
                 .collect(Collectors.toSet());
     }
 
+    @Override
+    public List<InstanceRecord> registeredOverHttp(String address, List<InstanceRecord> instances) {
+        // in a simulation with connections, they own all instances
+        return connections.isEmpty() ? instances : List.of();
+    }
+
     private boolean lacksReplicas(String address) {
         return replicatedAtMs.getOrDefault(address, 0L) > cluster.nowMs();
     }

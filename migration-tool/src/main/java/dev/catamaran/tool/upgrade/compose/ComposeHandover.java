@@ -7,7 +7,9 @@ import dev.catamaran.tool.upgrade.container.DockerEngine;
 import dev.catamaran.tool.upgrade.file.Compose;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import dev.catamaran.tool.upgrade.traffic.Bash;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,16 +58,25 @@ record ComposeHandover(DockerEngine engine, Workspace workspace, Containers cont
         return new Result(all, List.of(), differs);
     }
 
-    /** Compose labels a container with a hash of its definition. */
     private boolean differs(String service, Container container)
             throws IOException, InterruptedException {
-        String hash =
-                engine.ask(
-                        DockerEngine.join(
-                                workspace.project(workspace.sources()),
-                                "config",
-                                "--hash=" + service));
-        return !hash.strip().endsWith(" " + container.label("config-hash"));
+        return !hash(service).endsWith(" " + container.label("config-hash"));
+    }
+
+    /**
+     * Compose labels a container with a hash of its resolved definition. {@code config --hash} does
+     * not read a service's {@code env_file}, so it gets the resolved project as its input.
+     */
+    private String hash(String service) throws IOException, InterruptedException {
+        List<String> project = workspace.project(workspace.sources());
+        String resolved = engine.ask(DockerEngine.join(project, "config", service));
+        ByteArrayOutputStream hash = new ByteArrayOutputStream();
+        engine.stream(
+                DockerEngine.join(
+                        workspace.project(List.of()), "--file=-", "config", "--hash=" + service),
+                input -> input.write((resolved + "\n").getBytes(StandardCharsets.UTF_8)),
+                hash);
+        return hash.toString(StandardCharsets.UTF_8).strip();
     }
 
     private void compare(

@@ -35,6 +35,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -143,6 +144,27 @@ record HttpRestartClient(
         List<String> ids =
                 new NamingClients(server(address)::once, kind(address)).ids().orElse(List.of());
         return ids.stream().filter(connections::contains).collect(Collectors.toSet());
+    }
+
+    @Override
+    public List<InstanceRecord> registeredOverHttp(String address, List<InstanceRecord> instances)
+            throws IOException {
+        Optional<Set<String>> clients =
+                new NamingClients(server(address)::once, kind(address)).ids().map(Set::copyOf);
+        if (clients.isPresent()) {
+            return instances.stream()
+                    .filter(one -> clients.get().contains(one.key().address() + "#true"))
+                    .toList();
+        }
+        // Nacos before 2.2 has no list of clients, but takes heartbeats only for HTTP clients
+        Instances calls = new Instances(server(address)::once, kind(address));
+        return Parallel.map(
+                        instances,
+                        PARALLEL,
+                        one -> calls.renew(one) ? List.of(one) : List.<InstanceRecord>of())
+                .stream()
+                .flatMap(List::stream)
+                .toList();
     }
 
     @Override

@@ -81,27 +81,37 @@ final class RunSummary {
 
     /** The planned time without any server, or else the longest that writes were held up. */
     private static String outage(JobProgress job) {
-        Map<String, Integer> longest = new TreeMap<>();
-        Stream.concat(job.done().stream(), job.failures().stream())
-                .flatMap(step -> GAP.matcher(step.summary()).results())
-                .forEach(
-                        gap ->
-                                longest.merge(
-                                        gap.group(1), Integer.parseInt(gap.group(2)), Math::max));
+        Map<String, Integer> longest =
+                longestGaps(Stream.concat(job.done().stream(), job.failures().stream()));
         if (longest.containsKey(OUTAGE)) {
+            int worst = longest.get(OUTAGE);
+            int planned = longestGaps(job.done().stream()).getOrDefault(OUTAGE, worst);
             long restarts =
                     job.done().stream().filter(step -> step.summary().contains(OUTAGE)).count();
             String when =
                     restarts > 1
                             ? "the longest of %d planned restarts".formatted(restarts)
                             : "the planned restart";
-            return "%s %d s, during %s".formatted(OUTAGE, longest.get(OUTAGE), when);
+            return "%s %d s, during %s".formatted(OUTAGE, planned, when)
+                    + (worst > planned
+                            ? ", and for %d s in a failed attempt".formatted(worst)
+                            : "");
         }
         return longest.isEmpty()
                 ? job.has(Mark.STOPPED_AT) ? "no server has served since the planned stop" : "none"
                 : longest.entrySet().stream()
                         .map(gap -> gap.getKey() + " " + gap.getValue() + " s")
                         .collect(Collectors.joining("; ", "none. At worst, ", ""));
+    }
+
+    private static Map<String, Integer> longestGaps(Stream<JobProgress.StepResult> steps) {
+        Map<String, Integer> longest = new TreeMap<>();
+        steps.flatMap(step -> GAP.matcher(step.summary()).results())
+                .forEach(
+                        gap ->
+                                longest.merge(
+                                        gap.group(1), Integer.parseInt(gap.group(2)), Math::max));
+        return longest;
     }
 
     /** What the watcher saw at servers that admitted clients. A consumer may have seen less. */

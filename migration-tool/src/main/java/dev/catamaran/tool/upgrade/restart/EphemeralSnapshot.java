@@ -82,17 +82,7 @@ record EphemeralSnapshot(List<InstanceRecord> instances) {
                 || client.connections(node).isEmpty()) {
             return healthy;
         }
-        Set<String> byHttp =
-                client.replicas(
-                        node,
-                        healthy.stream()
-                                .map(EphemeralSnapshot::clientId)
-                                .collect(Collectors.toSet()));
-        return healthy.stream().filter(one -> byHttp.contains(clientId(one))).toList();
-    }
-
-    private static String clientId(InstanceRecord instance) {
-        return instance.key().ip() + ":" + instance.key().port() + "#true";
+        return client.registeredOverHttp(node, healthy);
     }
 
     /**

@@ -4,13 +4,18 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.catamaran.registry.records.InstanceRecord;
+import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.tool.live.Credentials;
+import dev.catamaran.tool.live.nacos.Instances;
 import dev.catamaran.tool.upgrade.Canary;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -45,5 +50,38 @@ class HttpClusterTest {
         }
 
         assertThat(String.join(",", updated)).isEqualTo(path);
+    }
+
+    @Test
+    void heartbeatsTellHttpInstancesApartAtAServerWithoutAListOfClients() throws IOException {
+        HttpServer server =
+                HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext(
+                "/nacos",
+                exchange -> {
+                    String request =
+                            exchange.getRequestURI()
+                                    + new String(exchange.getRequestBody().readAllBytes(), UTF_8);
+                    byte[] body =
+                            """
+                            {"version":"2.0.3","standalone_mode":"standalone","status":"UP","code":%d}
+                            """
+                                    .formatted(request.contains("127.0.0.2") ? 10200 : 20404)
+                                    .getBytes(UTF_8);
+                    exchange.sendResponseHeaders(request.contains("/v2/") ? 404 : 200, body.length);
+                    exchange.getResponseBody().write(body);
+                    exchange.close();
+                });
+        server.start();
+        ServiceKey service = ServiceKey.of("public", "DEFAULT_GROUP", "app");
+        InstanceRecord http = Instances.plain(service, "127.0.0.2", 80, true, Map.of());
+        InstanceRecord grpc = Instances.plain(service, "127.0.0.3", 80, true, Map.of());
+        String address = "127.0.0.1:" + server.getAddress().getPort();
+        try (HttpCluster cluster = new HttpCluster("/nacos", Credentials.NONE, "")) {
+            assertThat(cluster.restarts().registeredOverHttp(address, List.of(http, grpc)))
+                    .containsExactly(http);
+        } finally {
+            server.stop(0);
+        }
     }
 }
