@@ -133,6 +133,8 @@ class KubernetesScenarioTest extends ScenarioContract {
                             direction == Direction.RESTART ? "3.1.1" : "2.5.2",
                             "3.1.1");
             case SINGLE -> passes(way, direction, "2.2.3", "2.5.2");
+            case OFFLINE ->
+                    throw new IllegalArgumentException("the fake cluster cannot go offline");
         }
     }
 
