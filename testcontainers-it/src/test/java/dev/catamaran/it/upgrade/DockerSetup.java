@@ -61,6 +61,13 @@ final class DockerSetup extends ContainerSetup {
     }
 
     @Override
+    void stopAndStart() throws IOException {
+        node.shell(
+                "for name in %s; do docker restart -t 3 $name & done; wait"
+                        .formatted(String.join(" ", containers)));
+    }
+
+    @Override
     void beforeUpgrade() throws IOException {
         if (!overSsh) {
             optionsBefore = runOptions();

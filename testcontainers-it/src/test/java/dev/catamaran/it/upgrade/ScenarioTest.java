@@ -16,9 +16,18 @@ class ScenarioTest {
         assertThat(Scenario.all()).extracting(Scenario::id).doesNotHaveDuplicates();
         assertThat(
                         Scenario.all().stream()
+                                .filter(row -> !row.way().equals("offline"))
                                 .map(row -> List.of(row.setup(), row.way(), row.direction()))
                                 .distinct())
                 .hasSize(53);
+    }
+
+    @Test
+    void theOfflineStrategyHasARowOnEveryPlatform() {
+        assertThat(Scenario.all())
+                .filteredOn(row -> row.way().equals("offline"))
+                .extracting(Scenario::setup)
+                .contains("hosts-in-place", "hosts-separate", "docker", "compose", "kubernetes");
     }
 
     @Test
