@@ -110,7 +110,17 @@ final class CarriedSettings {
                             "an upgrade through members works only without TLS"),
                     entry("catamaran\\..*", "only members read it"));
 
-    /** Keys that Spring resolves, so that a {@code -D} option can move into the file. */
+    /**
+     * Keys that Spring resolves, and that the driver sets in the file for a trial, a restart or
+     * {@code upgrade secure}. An option would override that.
+     */
+    private static final Pattern SET_BY_DRIVER =
+            Pattern.compile(
+                    "server\\.(address|tomcat\\.accesslog\\..*)|address\\.server\\..*|management\\..*"
+                        + "|nacos\\.(core\\.(auth|member|api)|console|server|istio|ai|extension\\.ai)\\..*"
+                        + "|nacos\\.(naming\\.(client\\.expired|clean\\.expired-metadata)|config\\.(gray|namespace))\\..*");
+
+    /** Keys that Spring may resolve, so that a {@code -D} option goes into the file too. */
     private static final Pattern SPRING_KEY =
             Pattern.compile(
                     "(nacos(?!\\.watch-file\\.)|server|spring|db|management|logging|address)\\..*");
@@ -190,7 +200,7 @@ final class CarriedSettings {
         return properties;
     }
 
-    /** The {@code -D} options that work only as such. No secrets. */
+    /** The {@code -D} options. No secrets. */
     List<String> options() {
         return options;
     }
@@ -252,7 +262,7 @@ final class CarriedSettings {
             return Optional.of("members expire silent instances; only Nacos 2.x gets this key");
         }
         if (key.equals("nacos.naming.empty-service.auto-clean") && !on && nacos1) {
-            return Optional.of("Nacos 2.x always removes services without instances");
+            return Optional.of(SettingsReport.REMOVES_EMPTY_SERVICES);
         }
         if (key.equals("nacos.istio.mcp.server.enabled") && on && !direct) {
             return Optional.of("members do not feed Istio; only Nacos 2.x gets this key");
@@ -264,7 +274,7 @@ final class CarriedSettings {
         if (key.equals("nacos.deployment.type") && !value.equals("merged")) {
             return Optional.of("the next server runs with its console");
         }
-        if (key.equals("nacos.functionMode")) {
+        if (key.equals(DatabaseSettings.FUNCTION_MODE) && !value.isEmpty()) {
             return Optional.of("the next servers serve both naming and configuration");
         }
         if (key.equals(HEADER_SIZE)
@@ -290,18 +300,25 @@ final class CarriedSettings {
                 return renamed(key, source, name.getValue());
             }
         }
-        if (!source.startsWith("-D") || SPRING_KEY.matcher(key).matches()) {
+        boolean inFile = !source.startsWith("-D") || SPRING_KEY.matcher(key).matches();
+        // Nacos reads some of its keys only from the JVM's options
+        boolean asOption =
+                source.startsWith("-D")
+                        && !SET_BY_DRIVER.matcher(key).matches()
+                        && !SECRET_NAME.matcher(key).matches()
+                        && PLAIN_VALUE.matcher(value).matches();
+        if (inFile) {
             properties.put(key, value);
-            return Setting.carried(key, source, "");
         }
-        if (SECRET_NAME.matcher(key).matches() || !PLAIN_VALUE.matcher(value).matches()) {
-            return Setting.lost(
-                    key,
-                    source,
-                    "it may hold a secret or needs quoting, so it is put on no command line");
+        if (asOption) {
+            options.add("-D" + key + "=" + value);
         }
-        options.add("-D" + key + "=" + value);
-        return Setting.carried(key, source, "as a -D option");
+        return inFile || asOption
+                ? Setting.carried(key, source, asOption ? "as a -D option" : "")
+                : Setting.lost(
+                        key,
+                        source,
+                        "it may hold a secret or needs quoting, so it is put on no command line");
     }
 
     private Setting carryVariable(String name, String value) {

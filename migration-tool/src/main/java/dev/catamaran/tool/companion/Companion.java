@@ -131,7 +131,10 @@ public record Companion(
             List<String> options =
                     new ArrayList<>(
                             List.of((memory.isEmpty() ? "-Xms512m -Xmx1g" : memory).split("\\s+")));
-            options.addAll(jvm.options());
+            // an option would override the companion's own value in its file
+            jvm.options().stream()
+                    .filter(option -> !settings.containsKey(option.replaceAll("^-D|=.*", "")))
+                    .forEach(options::add);
             command =
                     nacos.command(
                             request.java(), options, home.folder(), address.host(), address.port());

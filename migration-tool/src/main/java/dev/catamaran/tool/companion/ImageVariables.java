@@ -273,6 +273,9 @@ public final class ImageVariables {
         if (standalone) {
             variables.put("MODE", "standalone");
         }
+        if (JvmSettings.hasFunctionMode(process)) {
+            variables.put("FUNCTION_MODE", "all");
+        }
         variables.put("SPRING_APPLICATION_JSON", JsonMapper.shared().writeValueAsString(settings));
         for (String flag : process.command().flags()) {
             VARIABLE_OF_FLAG.forEach(

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.catamaran.registry.settings.JavaCommand;
 import dev.catamaran.registry.settings.ProcessSettings;
 import dev.catamaran.tool.home.ServerJar;
+import dev.catamaran.tool.schema.DatabaseSettings;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -52,6 +53,10 @@ record JvmSettings(List<String> memory, List<String> options, SortedMap<String, 
         List<String> flags = process.map(read -> read.command().flags()).orElse(List.of());
         return new JvmSettings(
                 flags.stream().filter(MEMORY.asMatchPredicate()).toList(), options, variables);
+    }
+
+    static boolean hasFunctionMode(ProcessSettings process) {
+        return process.command().options().containsKey(DatabaseSettings.FUNCTION_MODE);
     }
 
     /**
@@ -128,9 +133,10 @@ record JvmSettings(List<String> memory, List<String> options, SortedMap<String, 
         if (heapMb > 0 && !takesMemory) {
             // The script's heap flags follow JAVA_OPT, and only this variable beats them. Its -Xms
             // and -Xmn must be replaced too, or they could exceed the heap.
-            all.put(
+            all.merge(
                     "_JAVA_OPTIONS",
-                    "-Xms%dm -Xmn%dm %s".formatted(heapMb, heapMb / 2, String.join(" ", memory)));
+                    "-Xms%dm -Xmn%dm %s".formatted(heapMb, heapMb / 2, String.join(" ", memory)),
+                    (earlier, heap) -> earlier + " " + heap);
         }
         if (inherited.stream()
                 .anyMatch(

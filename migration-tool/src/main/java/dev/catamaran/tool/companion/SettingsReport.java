@@ -41,6 +41,10 @@ public record SettingsReport(
         @Nullable Boolean derby,
         @Nullable String database,
         @Nullable String authentication) {
+    /** The effect of dropping {@code nacos.naming.empty-service.auto-clean=false}. */
+    public static final String REMOVES_EMPTY_SERVICES =
+            "Nacos 2.x always removes services without instances";
+
     public SettingsReport(
             boolean logins,
             List<Setting> settings,

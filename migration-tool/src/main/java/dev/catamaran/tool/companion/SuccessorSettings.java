@@ -160,6 +160,10 @@ public final class SuccessorSettings {
         Optional<ProcessSettings> process = member.database().process();
         JvmSettings jvm =
                 JvmSettings.of(process, derived.carried(), JvmSettings.installedLocales());
+        if (process.filter(JvmSettings::hasFunctionMode).isPresent()) {
+            // a unit passes -f to the next start script too, and only this variable beats that
+            jvm.variables().put("_JAVA_OPTIONS", "-D" + DatabaseSettings.FUNCTION_MODE + "=");
+        }
         if (!overrides.isEmpty()) {
             jvm.variables()
                     .put(RunningServer.INLINE, JsonMapper.shared().writeValueAsString(overrides));

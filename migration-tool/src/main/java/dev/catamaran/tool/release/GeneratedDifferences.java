@@ -15,7 +15,8 @@ import java.util.stream.Stream;
 
 /**
  * What an upgrade changes, from {@code generated-differences.txt}. That table has each measured
- * release's own routes, and the differences that generated calls have shown.
+ * release's own routes, and the differences that generated calls have shown. {@code
+ * generated-channels.txt} adds its pushes, its metrics, and the effect of service settings.
  *
  * <p>A release counts as the measured one of its minor version. If that is not measured, it may
  * behave like either neighbour.
@@ -142,6 +143,30 @@ public record GeneratedDifferences(String from, String to, boolean hasAdapter) {
                 .anyMatch(row -> targets().mapToObj(row.cells::get).anyMatch(YES::equals));
     }
 
+    /** A measured result of the running release, and another one of the target. */
+    public record Change(String before, String after) {}
+
+    /** How a row of this kind changes, such as a {@code push} or a {@code setting}. */
+    public Optional<Change> change(String kind, String name) {
+        return rows(kind).filter(row -> row.name.equals(name)).flatMap(this::changes).findFirst();
+    }
+
+    private Stream<Change> changes(Row row) {
+        String before = row.cells.get(floor(from));
+        return targets()
+                .mapToObj(row.cells::get)
+                .filter(after -> !after.equals(before) && !after.equals("-") && !before.equals("-"))
+                .map(after -> new Change(before, after));
+    }
+
+    /** The metrics that the running release has and the target lacks, or else the new ones. */
+    public List<String> metrics(boolean gone) {
+        return rows("metric")
+                .filter(row -> changes(row).anyMatch(one -> one.before.equals(YES) == gone))
+                .map(Row::name)
+                .toList();
+    }
+
     public boolean isLaterThanMeasured() {
         return floor(to) == MEASURED.size() - 1 && !isMeasured(to);
     }
@@ -193,7 +218,7 @@ public record GeneratedDifferences(String from, String to, boolean hasAdapter) {
     }
 
     private static List<Row> load() {
-        return resource("generated-differences.txt")
+        return (resource("generated-differences.txt") + resource("generated-channels.txt"))
                 .lines()
                 .filter(line -> !line.startsWith("#"))
                 .map(line -> line.split(" ?\\| ", 2))

@@ -1,5 +1,7 @@
 package dev.catamaran.tool.schema;
 
+import static java.util.Objects.requireNonNullElse;
+
 import dev.catamaran.judgement.MemberVersion;
 import java.io.IOException;
 import java.net.URL;
@@ -13,11 +15,14 @@ import java.sql.Driver;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.sql.Types;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
@@ -34,6 +39,7 @@ import java.util.zip.ZipFile;
 public final class DatabaseColumns {
 
     private static final String DEFAULT_DRIVER = "com.mysql.cj.jdbc.Driver";
+    private static final String POOL = "db.pool.config.";
     private static final int LOGIN_SECONDS = 20;
 
     /** Follows the name of a column that neither allows NULL nor has a default. */
@@ -68,8 +74,8 @@ public final class DatabaseColumns {
     }
 
     /**
-     * Returns the columns of each table in the user's schema, in lower case. The driver may be a
-     * library inside one of the jars.
+     * Returns the columns of each table that Nacos's queries find, in lower case. The driver may be
+     * a library inside one of the jars.
      */
     public static Map<String, Set<String>> read(DatabaseSettings settings, List<Path> jars)
             throws IOException {
@@ -96,6 +102,7 @@ public final class DatabaseColumns {
                         name + " does not take db.url.0. Correct db.pool.config.driverClassName");
             }
             try (Connection connection = driver.connect(url, login)) {
+                applyPoolSettings(connection, settings);
                 return read(connection);
             }
         } catch (ReflectiveOperationException | LinkageError | ClassCastException e) {
@@ -111,14 +118,88 @@ public final class DatabaseColumns {
         }
     }
 
+    /** Nacos's connection pool applies these to each connection. */
+    private static void applyPoolSettings(Connection connection, DatabaseSettings settings)
+            throws SQLException {
+        Optional<String> schema = settings.properties().get(POOL + "schema");
+        if (schema.isPresent()) {
+            connection.setSchema(schema.get());
+        }
+        Optional<String> first =
+                settings.properties().get(POOL + "connectionInitSql", POOL + "connection-init-sql");
+        if (first.isPresent()) {
+            try (Statement statement = connection.createStatement()) {
+                statement.execute(first.get());
+            }
+        }
+    }
+
+    /** A name can lead to another schema, by a search path or a synonym. */
     private static Map<String, Set<String>> read(Connection connection) throws SQLException {
+        Set<String> schemas = new LinkedHashSet<>();
+        schemas.add(requireNonNullElse(connection.getSchema(), ""));
+        for (String name : List.of("config_info", "CONFIG_INFO")) {
+            try (ResultSet row =
+                    connection.getMetaData().getTables(connection.getCatalog(), null, name, null)) {
+                while (row.next()) {
+                    schemas.add(requireNonNullElse(row.getString("TABLE_SCHEM"), ""));
+                }
+            }
+        }
         Map<String, Set<String>> tables = new TreeMap<>();
-        String schema = connection.getSchema();
+        for (String schema : schemas) {
+            for (Map.Entry<String, Set<String>> table : tablesIn(connection, schema).entrySet()) {
+                Set<String> names = new TreeSet<>();
+                table.getValue().forEach(column -> names.add(column.replaceFirst(" .*", "")));
+                if (names.equals(columnsFound(connection, table.getKey()))) {
+                    tables.putIfAbsent(table.getKey(), table.getValue());
+                }
+            }
+        }
+        if (!tables.containsKey("config_info")) {
+            throw new SQLException(
+                    "a query finds no table config_info, so the schema of Nacos's tables is"
+                            + " unknown. Add no table, since it could hide the real one");
+        }
+        return tables;
+    }
+
+    /** The columns of a query without rows; none if the database cannot resolve the name. */
+    private static Set<String> columnsFound(Connection connection, String table)
+            throws SQLException {
+        Set<String> columns = new TreeSet<>();
+        if (!table.matches("\\w+")) {
+            return columns;
+        }
+        try (Statement statement = connection.createStatement();
+                ResultSet none =
+                        statement.executeQuery("SELECT * FROM " + table + " WHERE 1 = 0")) {
+            for (int i = 1; i <= none.getMetaData().getColumnCount(); i++) {
+                columns.add(none.getMetaData().getColumnName(i).toLowerCase(Locale.ROOT));
+            }
+        } catch (SQLException e) {
+            // class 42 holds unknown names and missing rights, and anything else proves no absence
+            if (!String.valueOf(e.getSQLState()).startsWith("42")) {
+                throw e;
+            }
+        }
+        return columns;
+    }
+
+    private static Map<String, Set<String>> tablesIn(Connection connection, String schema)
+            throws SQLException {
+        Map<String, Set<String>> tables = new TreeMap<>();
         try (ResultSet row =
-                connection.getMetaData().getColumns(connection.getCatalog(), schema, "%", "%")) {
+                connection
+                        .getMetaData()
+                        .getColumns(
+                                connection.getCatalog(),
+                                schema.isEmpty() ? null : schema,
+                                "%",
+                                "%")) {
             while (row.next()) {
                 // the argument is a pattern, in which _ matches any character
-                if (schema == null || schema.equals(row.getString("TABLE_SCHEM"))) {
+                if (schema.isEmpty() || schema.equals(row.getString("TABLE_SCHEM"))) {
                     tables.computeIfAbsent(
                                     row.getString("TABLE_NAME").toLowerCase(Locale.ROOT),
                                     table -> new TreeSet<>())

@@ -31,6 +31,8 @@ public record DatabaseSettings(
         boolean nacos1,
         Optional<ProcessSettings> process) {
 
+    public static final String FUNCTION_MODE = "nacos.functionMode";
+
     /** The embedded database, below a home. */
     public static final String DERBY_FOLDER = "data/derby-data";
 
@@ -167,13 +169,17 @@ public record DatabaseSettings(
     }
 
     /**
-     * Whether the server's release reads a key that has another name in others; true if the release
-     * is unknown.
+     * Whether the server's release reads a key that others lack or name otherwise; true if the
+     * release is unknown.
      */
     public boolean reads(String key) {
         String version = process.map(ProcessSettings::version).orElse("");
         if (key.equals("spring.sql.init.platform")) {
             return !nacos1 && !version.matches("2\\.[01]\\..*");
+        }
+        // before 2.3 it only hides a part of the console
+        if (key.equals(FUNCTION_MODE) || key.equals("nacos.deployment.type")) {
+            return !version.matches(key.equals(FUNCTION_MODE) ? "(1|2\\.[012])\\..*" : "[12]\\..*");
         }
         String unread = version.matches("(1|2\\.0)\\..*") ? "plugin.nacos" : "default";
         return version.isEmpty()

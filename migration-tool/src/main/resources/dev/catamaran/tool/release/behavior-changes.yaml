@@ -7,6 +7,7 @@
 # The other fields are regular expressions. A match of the first three blocks the upgrade.
 #   calls      searched in a logged call: PUT /v1/ns/instance {enabled=false, serviceName=a} 200 curl/8.1
 #              A registration ends with other-kind=true if its service also has instances of the other kind.
+#              The read of a config has the parameter servedAs, with the content type that it gets now.
 #   instances  searched in a registered instance:
 #              ephemeral=true clusters-at-address=1 slow-heartbeat=false cluster=DEFAULT metadata={a=1}
 #   clients    matches a connected SDK: Nacos-Go-Client:v1.0.1
@@ -114,9 +115,9 @@ service-name-grouped:
   hints: '^GET /v1/ns/instance/list .* 200 (?!Nacos-)\S'
 
 config-content-type-changed:
-  change: a config is served as text/plain, whatever its type
-  remedy: have the caller parse the content itself
-  hints: '^GET /v1/cs/configs \{(?!.*(search|show|export)=).* 200 (?!Nacos-|Java/|curl|Wget)\S'
+  change: a config is served as text/plain, whatever its type, so a proxy may begin to compress it
+  remedy: have the caller parse the content itself, and turn gzip off for Java SDKs before 1.4
+  hints: '^GET /v1/cs/configs \{(?!.*show=).*servedAs=(?!text/plain)'
 
 unhealthy-not-served:
   change: a service without settings whose instances are all unhealthy no longer lists them as healthy

@@ -638,4 +638,51 @@ class SettingsReportTest {
         Files.createDirectories(folder.resolve(name).getParent());
         return Files.writeString(folder.resolve(name), text);
     }
+
+    @Test
+    void anOptionStaysAnOptionUnlessItIsASecretOrTheDriverSetsIt() throws Exception {
+        release = "2.2.3";
+        String kept = "-Dnacos.core.notify.ring-buffer-size=65536";
+        ProcessSettings process =
+                process("", kept + " -Dnacos.cmdb.password=hidden -Dnacos.console.port=81", "");
+        CarriedSettings carried =
+                new CompanionSettings(DatabaseSettings.of(process), "home").carried();
+
+        assertThat(carried.options()).containsExactly(kept);
+        assertThat(carried.properties()).containsKeys("nacos.cmdb.password", "nacos.console.port");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "1.4.3, functionMode=naming, false",
+        "2.2.3, functionMode=config, false",
+        "2.3.2, functionMode=config, true",
+        "2.5.1, deployment.type=server, false"
+    })
+    void aSettingBlocksOnlyIfTheRunningReleaseObeysIt(String version, String option, boolean blocks)
+            throws Exception {
+        release = version;
+
+        assertThat(report(process("", "-Dnacos." + option, "")).settings())
+                .filteredOn(Setting::needsAccept)
+                .hasSize(blocks ? 1 : 0);
+    }
+
+    @Test
+    void anIgnoredFunctionModeDoesNotTakeEffectOnTheTarget() throws Exception {
+        release = "2.2.3";
+        ProcessSettings process = process("", "-Dnacos.functionMode=config", "");
+        Path saved = Files.write(folder.resolve("saved.json"), process.toJson());
+        Path nacos = CompanionFiles.distribution(folder, "2.5.1");
+
+        SuccessorSettings.write(
+                nacos, home(), ADDRESS, Map.of(ProcessSettings.VARIABLE, saved.toString()));
+
+        assertThat(nacos.resolve("conf/catamaran.env"))
+                .content()
+                .contains("_JAVA_OPTIONS='-Dnacos.functionMode='");
+        assertThat(new ImageVariables(process).nacos2()).containsEntry("FUNCTION_MODE", "all");
+        assertThat(new ImageVariables(process).companion())
+                .containsEntry("FUNCTION_MODE", "config");
+    }
 }

@@ -8,8 +8,8 @@ import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.tool.live.admin.Order;
 import dev.catamaran.tool.live.admin.OrderResult;
 import dev.catamaran.tool.live.admin.Reason;
+import dev.catamaran.tool.live.nacos.replay.ReadRequest;
 import dev.catamaran.tool.security.SecurityState;
-import dev.catamaran.tool.upgrade.callers.LoggedCall;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.impact.Usage;
 import dev.catamaran.tool.upgrade.impact.UsageClient;
@@ -686,8 +686,13 @@ final class SimulatedCluster implements ClusterClient, Platform, PlatformInspect
             }
 
             @Override
-            public List<LoggedCall> countedCalls(String address) {
-                return List.of();
+            public String metrics(String address) {
+                return "";
+            }
+
+            @Override
+            public String contentType(String address, ReadRequest read) {
+                return "";
             }
         };
     }

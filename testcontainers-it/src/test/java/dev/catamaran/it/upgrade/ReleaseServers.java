@@ -49,6 +49,7 @@ final class ReleaseServers {
         SuppliedServer server =
                 server(release, addresses.get(1))
                         .heap(1500)
+                        .setting("management.endpoints.web.exposure.include", "prometheus")
                         .setting("nacos.core.param.check.enabled", "false")
                         .setting("nacos.core.auth.admin.enabled", "false")
                         .setting("nacos.core.auth.console.enabled", "false");

@@ -12,6 +12,7 @@ import dev.catamaran.tool.rehearse.upgrade.UpgradeRehearsal;
 import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.driver.Driver;
 import dev.catamaran.tool.upgrade.live.UpgradeJob;
+import dev.catamaran.tool.upgrade.process.ProgressTimer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -80,7 +81,7 @@ final class RehearseWithNacos {
                         NacosBuild.next(Optional.ofNullable(next).orElseThrow(), OWN_JAVA),
                         launch,
                         homes);
-        UpgradePrinter printer = new UpgradePrinter(verb, json);
+        UpgradePrinter printer = new UpgradePrinter(verb, json, new ProgressTimer());
         Path folder = Files.createTempDirectory("catamaran-rehearsal");
         String kept = "homes and logs are kept in " + folder;
         UpgradeJob.Ending ending;

@@ -201,6 +201,7 @@ final class UpgradeOptions {
 
         @Override
         public void close() {
+            printer.close();
             cluster.close();
         }
     }
@@ -224,7 +225,7 @@ final class UpgradeOptions {
                 admin,
                 token,
                 new HttpCluster(file.contextPath(), admin, token, file.rateLimit()),
-                new UpgradePrinter(verb, json),
+                UpgradePrinter.open(verb, json),
                 accepted());
     }
 

@@ -11,6 +11,7 @@ import dev.catamaran.tool.upgrade.live.UpgradeJob;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
 import dev.catamaran.tool.upgrade.plan.CheckText;
 import dev.catamaran.tool.upgrade.plan.Step;
+import dev.catamaran.tool.upgrade.process.ProgressTimer;
 import dev.catamaran.tool.upgrade.report.UpgradeReport;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -26,7 +27,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import tools.jackson.databind.json.JsonMapper;
 
 /** What a run of the upgrade driver prints. */
-record UpgradePrinter(CommandSpec verb, boolean json) {
+record UpgradePrinter(CommandSpec verb, boolean json, ProgressTimer timer)
+        implements AutoCloseable {
 
     /** Neither done nor failed: the job waits in JRAFT for a person. */
     static final int UNCONFIRMED = 5;
@@ -52,12 +54,34 @@ record UpgradePrinter(CommandSpec verb, boolean json) {
 
     record PlannedCommand(String name, List<String> arguments) {}
 
-    void progress(String line) {
-        relay(TIME.format(LocalTime.now(ZoneId.systemDefault())) + " " + line);
+    /** Until it is closed, the printer also shows progress while the work is silent. */
+    static UpgradePrinter open(CommandSpec verb, boolean json) {
+        UpgradePrinter printer = new UpgradePrinter(verb, json, new ProgressTimer());
+        printer.timer.start(printer::showWithTime);
+        return printer;
     }
 
-    /** Shows a line of progress that has its time already. */
+    @Override
+    public void close() {
+        timer.close();
+    }
+
+    void progress(String line) {
+        timer.reset();
+        showWithTime(line);
+    }
+
+    private void showWithTime(String line) {
+        show(TIME.format(LocalTime.now(ZoneId.systemDefault())) + " " + line);
+    }
+
+    /** Shows a Job's line of progress, which has its time already. */
     void relay(String line) {
+        timer.resetForJob();
+        show(line);
+    }
+
+    private void show(String line) {
         PrintWriter err = verb.commandLine().getErr();
         err.println(line);
         err.flush();

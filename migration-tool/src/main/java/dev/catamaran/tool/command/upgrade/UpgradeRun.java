@@ -23,6 +23,7 @@ import dev.catamaran.tool.upgrade.kubernetes.JobLauncher;
 import dev.catamaran.tool.upgrade.live.UpgradeJob;
 import dev.catamaran.tool.upgrade.plan.Planner;
 import dev.catamaran.tool.upgrade.plan.Step;
+import dev.catamaran.tool.upgrade.process.ProgressTimer;
 import java.io.Console;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -381,6 +382,7 @@ final class UpgradeRun {
         if (console == null) {
             return false;
         }
+        ProgressTimer.asking();
         // on another thread, because Ctrl-C does not interrupt a read from the terminal
         try {
             String answer =
@@ -390,6 +392,8 @@ final class UpgradeRun {
             return answer != null && answer.strip().equalsIgnoreCase("yes");
         } catch (InterruptedException | ExecutionException noAnswer) {
             return false;
+        } finally {
+            ProgressTimer.answered();
         }
     }
 }

@@ -19,19 +19,23 @@ import java.io.UncheckedIOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** A naming client's gRPC connection to one server (spec: jraft-groups 7.1, 7.2). Thread-safe. */
-final class GrpcConnection implements AutoCloseable {
+public final class GrpcConnection implements AutoCloseable {
 
     private static final int PORT_OFFSET = 1_000;
     private static final Duration CALL_TIMEOUT = Duration.ofSeconds(5);
 
     /** The error code of a request that overtakes the connection's setup. */
     private static final int NOT_REGISTERED = 301;
+
+    private static final int MAX_RECEIVED = 100;
 
     // field numbers of the messages Payload, Metadata and Any, and of a map entry
     private static final int METADATA = 2;
@@ -60,6 +64,7 @@ final class GrpcConnection implements AutoCloseable {
 
     private final ManagedChannel channel;
     private final String token;
+    private final Queue<String> received = new ConcurrentLinkedQueue<>();
 
     GrpcConnection(LiveServer server) throws IOException {
         URI http = URI.create(server.address().root());
@@ -74,7 +79,15 @@ final class GrpcConnection implements AutoCloseable {
                 channel.newCall(
                         method("BiRequestStream/requestBiStream", MethodType.BIDI_STREAMING),
                         CallOptions.DEFAULT);
-        stream.start(new ClientCall.Listener<>() {}, new Metadata());
+        stream.start(
+                new ClientCall.Listener<>() {
+                    @Override
+                    public void onMessage(ByteString message) {
+                        received.add(message.toStringUtf8());
+                    }
+                },
+                new Metadata());
+        stream.request(MAX_RECEIVED);
         stream.sendMessage(
                 payload(
                         "ConnectionSetupRequest",
@@ -90,7 +103,7 @@ final class GrpcConnection implements AutoCloseable {
      * then acknowledges a registration without making it. It sets up one connection at a time, so
      * an answer on a second one proves the first complete.
      */
-    static GrpcConnection withNamingClient(LiveServer server) throws IOException {
+    public static GrpcConnection withNamingClient(LiveServer server) throws IOException {
         GrpcConnection first = new GrpcConnection(server);
         try {
             first.requireAnswer();
@@ -108,7 +121,12 @@ final class GrpcConnection implements AutoCloseable {
         requireSuccess(request("HealthCheckRequest", Map.of()));
     }
 
-    static void requireSuccess(JsonNode response) throws IOException {
+    /** Whether one of the first messages that the server has pushed contains this text. */
+    public boolean hasReceived(String text) {
+        return received.stream().anyMatch(message -> message.contains(text));
+    }
+
+    public static void requireSuccess(JsonNode response) throws IOException {
         if (response.path("resultCode").asInt(0) != 200) {
             throw new IOException(
                     "a gRPC request was refused: " + response.path("message").asString(""));
@@ -116,7 +134,7 @@ final class GrpcConnection implements AutoCloseable {
     }
 
     /** Sends a request, and returns the response, which may be a refusal. */
-    JsonNode request(String type, Map<String, ?> body) throws IOException {
+    public JsonNode request(String type, Map<String, ?> body) throws IOException {
         return Polling.repeat(
                 () -> send(payload(type, body)),
                 response -> response.path("errorCode").asInt(0) == NOT_REGISTERED,

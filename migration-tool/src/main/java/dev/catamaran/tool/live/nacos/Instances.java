@@ -145,6 +145,13 @@ public record Instances(Transport transport, ServerKind kind) {
                         .with("protectThreshold", "0"));
     }
 
+    /** The request of a light heartbeat. */
+    public ServerCall heartbeat(InstanceRecord instance) {
+        return kind.isV3()
+                ? call("POST", clientPath(), instance).inQuery("heartBeat", "true")
+                : call("PUT", clientPath() + "/beat", instance);
+    }
+
     /**
      * Sends a heartbeat.
      *
@@ -154,10 +161,7 @@ public record Instances(Transport transport, ServerKind kind) {
         if (needsV1(instance)) {
             return new Instances(transport).renew(instance);
         }
-        ServerCall call =
-                kind.isV3()
-                        ? call("POST", clientPath(), instance).inQuery("heartBeat", "true")
-                        : call("PUT", clientPath() + "/beat", instance);
+        ServerCall call = heartbeat(instance);
         // a light heartbeat never creates an instance, but 1.1 knows only the full one
         boolean full = kind.generation() == Generation.V1X && !kind.isAtLeast(1, 2);
         if (full) {

@@ -39,6 +39,17 @@ public record Namespaces(LiveServer server, ServerKind kind) {
         return parse(server.probe(listing())).map(Namespaces::ids);
     }
 
+    /** The ID under which the server keeps its default namespace; empty if it does not say. */
+    public Optional<String> defaultId() throws IOException {
+        return server.probe(listing())
+                .jsonIfOk()
+                .path("data")
+                .valueStream()
+                .filter(listed -> listed.path("type").asInt(-1) == 0)
+                .findFirst()
+                .map(listed -> listed.path("namespace").asString(""));
+    }
+
     private static List<String> ids(List<Namespace> all) {
         return all.stream().map(Namespace::id).toList();
     }

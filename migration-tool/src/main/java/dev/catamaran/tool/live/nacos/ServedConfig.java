@@ -1,6 +1,7 @@
 package dev.catamaran.tool.live.nacos;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -26,6 +27,14 @@ public record ServedConfig(String group, String dataId, ServerKind kind) {
 
     public ServerCall removal() {
         return call("DELETE", V3_ADMIN);
+    }
+
+    /** The poll of an HTTP client that has no content yet. Only the v1 API has it. */
+    public ServerCall longPoll(Duration hold) {
+        return ServerCall.of("POST", ConfigClient.V1 + "/listener")
+                .inQuery("group", group)
+                .header("Long-Pulling-Timeout", Long.toString(hold.toMillis()))
+                .with("Listening-Configs", dataId + "\2" + group + "\2\1");
     }
 
     /** The content that clients get; empty if there is no such config. */

@@ -3,6 +3,8 @@ package dev.catamaran.tool.upgrade.callers;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.catamaran.tool.live.Parallel;
+import dev.catamaran.tool.upgrade.plan.CheckResult;
+import dev.catamaran.tool.upgrade.plan.Client;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.time.Duration;
@@ -15,9 +17,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -62,7 +66,11 @@ public record AccessLog(List<LoggedCall> calls, List<String> gaps) {
         }
         List<String> gaps = new ArrayList<>();
         nodesByGap.forEach(
-                (gap, at) -> gaps.add("at %s, %s".formatted(String.join(", ", at), gap)));
+                (gap, at) ->
+                        gaps.add(
+                                at.size() > 1 && at.equals(nodes)
+                                        ? "at every server, " + gap
+                                        : "at %s, %s".formatted(String.join(", ", at), gap)));
         return new AccessLog(calls, gaps);
     }
 
@@ -163,11 +171,31 @@ public record AccessLog(List<LoggedCall> calls, List<String> gaps) {
 
     /** One note for all gaps, or none. */
     public List<String> notes() {
-        String note =
-                "The check cannot see all scripts and other HTTP callers: %s. A changed setting"
-                        + " needs a restart.";
+        String note = "scripts and other HTTP callers: %s. A changed setting needs a restart.";
         return gaps.isEmpty()
                 ? List.of()
-                : List.of("Callers: " + note.formatted(String.join("; ", gaps)));
+                : List.of(CheckResult.NOT_COMPARED + note.formatted(String.join("; ", gaps)));
+    }
+
+    /**
+     * Nacos knows an HTTP provider only by its instances' addresses. If the log shows who sends
+     * heartbeats, those callers stand for them, so that no client is counted twice.
+     */
+    public List<Client> identify(List<Client> clients, Set<String> instanceAddresses) {
+        List<Client> providers =
+                calls.stream()
+                        .filter(call -> call.path().endsWith("/instance/beat"))
+                        .filter(call -> !call.userAgent().isEmpty())
+                        .map(LoggedCall::client)
+                        .toList();
+        Predicate<Client> isInstance =
+                one ->
+                        one.sdk().equals(Client.UNKNOWN)
+                                && instanceAddresses.contains(one.address());
+        return providers.isEmpty() || clients.stream().noneMatch(isInstance)
+                ? clients
+                : Stream.concat(clients.stream().filter(isInstance.negate()), providers.stream())
+                        .distinct()
+                        .toList();
     }
 }

@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade.callers;
 
+import dev.catamaran.tool.upgrade.plan.Client;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
@@ -71,6 +72,17 @@ public record LoggedCall(
                         .max(Comparator.naturalOrder())
                         .map(time -> ", last seen " + time)
                         .orElse("");
+    }
+
+    public Client client() {
+        return Client.of(address, userAgent, false);
+    }
+
+    /** This call with a further fact, which patterns can match like a parameter. */
+    public LoggedCall with(String name, String value) {
+        Map<String, String> more = new TreeMap<>(parameters);
+        more.put(name, value);
+        return new LoggedCall(method, path, more, status, address, userAgent, lastSeen, count);
     }
 
     private String caller() {

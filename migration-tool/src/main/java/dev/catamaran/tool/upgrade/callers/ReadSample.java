@@ -25,22 +25,38 @@ public record ReadSample(List<Read> reads) {
         Map<ReadRequest, List<LoggedCall>> callers =
                 calls.stream()
                         .filter(call -> call.method().equals("GET") && call.wasServed())
-                        .collect(groupingBy(one -> new ReadRequest(one.path(), one.parameters())));
+                        .collect(groupingBy(ReadSample::request));
         Map<List<Object>, Integer> taken = new HashMap<>();
         Map<Integer, List<Read>> rounds = new TreeMap<>();
         List<ReadRequest> requests =
                 callers.keySet().stream()
-                        .filter(ReadRequest::canBeReplayed)
                         .sorted(Comparator.comparing(ReadRequest::toString))
                         .toList();
         for (ReadRequest request : requests) {
             List<LoggedCall> same = callers.getOrDefault(request, List.of());
             LoggedCall call = same.get(0);
             Set<String> names = call.parameters().keySet();
-            List<Object> form = List.of(call.path(), call.namespace(), names, call.status());
+            String subscriber = request.parameters().getOrDefault(ReadRequest.SUBSCRIBER, "");
+            List<Object> form =
+                    List.of(call.path(), call.namespace(), names, call.status(), subscriber);
             rounds.computeIfAbsent(taken.merge(form, 1, Integer::sum), any -> new ArrayList<>())
                     .add(new Read(request, "called by " + LoggedCall.describeCallers(same)));
         }
         return new ReadSample(rounds.values().stream().flatMap(List::stream).limit(LIMIT).toList());
+    }
+
+    private static ReadRequest request(LoggedCall call) {
+        Map<String, String> parameters = new TreeMap<>(call.parameters());
+        parameters.replace(ReadRequest.SUBSCRIBER, call.userAgent());
+        return new ReadRequest(call.path(), parameters);
+    }
+
+    /** The user agents of the callers that subscribe to pushes over UDP. */
+    public List<String> subscribers() {
+        return reads.stream()
+                .map(read -> read.request().parameters().getOrDefault(ReadRequest.SUBSCRIBER, ""))
+                .filter(agent -> !agent.isEmpty())
+                .distinct()
+                .toList();
     }
 }

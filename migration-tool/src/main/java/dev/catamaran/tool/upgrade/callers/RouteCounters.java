@@ -1,12 +1,16 @@
 package dev.catamaran.tool.upgrade.callers;
 
+import dev.catamaran.tool.live.nacos.replay.PublicRoutes;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads the calls that a server counts by route for Prometheus. They name no caller. */
+/**
+ * Reads the calls that a server counts by route for Prometheus. They name no caller, so the routes
+ * that Catamaran calls itself are left out.
+ */
 public final class RouteCounters {
     private static final Pattern COUNTER =
             Pattern.compile(
@@ -20,6 +24,10 @@ public final class RouteCounters {
                 .map(COUNTER::matcher)
                 .filter(Matcher::matches)
                 .map(RouteCounters::call)
+                .filter(
+                        call ->
+                                !PublicRoutes.isCalledByCatamaran(
+                                        call.method() + " " + call.path()))
                 .toList();
     }
 
@@ -29,7 +37,7 @@ public final class RouteCounters {
                 counter.group(3),
                 Map.of(),
                 Integer.parseInt(counter.group(2)),
-                "somebody (the server's counters include the console and Catamaran)",
+                "somebody, as the servers' counters show",
                 "",
                 Optional.empty(),
                 (long) Double.parseDouble(counter.group(4)));

@@ -409,7 +409,7 @@ public abstract class EnginePlatform implements ServerControl {
             }
             context.ticker().pause(Duration.ofSeconds(1));
         }
-        exercise.run(server).forEach(line -> context.log().accept("  " + line));
+        context.reportTrial(address, exercise.run(server));
     }
 
     @Override

@@ -1,8 +1,8 @@
 package dev.catamaran.tool.upgrade.driver;
 
 import dev.catamaran.judgement.MemberVersion;
-import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.tool.companion.SecurityNotes;
+import dev.catamaran.tool.companion.SettingsReport;
 import dev.catamaran.tool.release.ReleaseDifferences;
 import dev.catamaran.tool.security.Advisory;
 import dev.catamaran.tool.security.Exposure;
@@ -37,6 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Finds everything that can be known before the first change, and changes no server. */
 public record UpgradeCheck(Observer observer, Platform platform) {
@@ -97,7 +98,9 @@ public record UpgradeCheck(Observer observer, Platform platform) {
         if (hasContent) {
             store.begin();
         }
-        CheckResult result = new CheckResult(findings, notes).and(nodes(cluster, instances, store));
+        CheckResult result =
+                new CheckResult(findings, notes)
+                        .and(nameEmptyServices(nodes(cluster, instances, store), inventory));
         if (hasContent) {
             result = result.and(store.end(result.stores()));
         }
@@ -114,21 +117,26 @@ public record UpgradeCheck(Observer observer, Platform platform) {
                     TemporarySettings.describeObstacles(control, cluster, result.target());
             result = result.withNotes(forCallers(obstacles));
         }
+        AccessLog accessLog = healthy ? accessLog() : AccessLog.NONE;
         Optional<List<Client>> listed = Optional.empty();
         if (healthy) {
             try {
-                listed = Optional.of(observer.cluster().clients(observer.file().addresses()));
+                Set<String> providers =
+                        inventory.stream()
+                                .flatMap(Inventory::instances)
+                                .map(instance -> instance.key().ip())
+                                .collect(Collectors.toSet());
+                listed =
+                        Optional.of(
+                                accessLog.identify(
+                                        observer.cluster().clients(observer.file().addresses()),
+                                        providers));
                 result = result.and(describe(listed.get()));
             } catch (IOException e) {
-                result =
-                        result.withNotes(
-                                forCallers(
-                                        List.of(
-                                                "The clients cannot be listed: "
-                                                        + e.getMessage())));
+                String note = "the clients, which cannot be listed: " + e.getMessage();
+                result = result.withNotes(List.of(CheckResult.NOT_COMPARED + note));
             }
         }
-        AccessLog accessLog = healthy ? accessLog() : AccessLog.NONE;
         result = result.withNotes(accessLog.notes());
         List<String> targets =
                 new ArrayList<>(staged ? List.of(ReleaseDifferences.MEMBER) : List.of());
@@ -142,8 +150,7 @@ public record UpgradeCheck(Observer observer, Platform platform) {
                     new ImpactCheck(
                             observer.cluster().usage(), cluster, accepted, needs.hasAdapter());
             List<Client> clients = result.clients();
-            List<InstanceRecord> live = inventory.stream().flatMap(Inventory::instances).toList();
-            result = result.and(impact.run(targets, store.items(), clients, live, accessLog));
+            result = result.and(impact.run(targets, store.items(), clients, inventory, accessLog));
         }
         if (staged) {
             return result;
@@ -161,6 +168,18 @@ public record UpgradeCheck(Observer observer, Platform platform) {
             String remedy = "repair that, or run catamaran upgrade init again";
             return CheckResult.of(Finding.of("", check, e, remedy));
         }
+    }
+
+    /** The servers' settings do not tell which services would be removed. */
+    private static CheckResult nameEmptyServices(CheckResult nodes, Optional<Inventory> inventory) {
+        List<String> empty = inventory.map(Inventory::emptyServices).orElse(List.of());
+        String names =
+                empty.isEmpty() ? ". There is none now" : ", such as " + Baseline.some(empty);
+        return nodes.withEvidence(
+                evidence ->
+                        evidence.endsWith(SettingsReport.REMOVES_EMPTY_SERVICES)
+                                ? evidence + names
+                                : evidence);
     }
 
     private AccessLog accessLog() throws InterruptedException {

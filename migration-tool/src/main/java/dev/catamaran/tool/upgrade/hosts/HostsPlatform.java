@@ -8,11 +8,13 @@ import dev.catamaran.tool.live.Credentials;
 import dev.catamaran.tool.live.HostNames;
 import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.TrafficControl;
+import dev.catamaran.tool.upgrade.callers.TrialNotes;
 import dev.catamaran.tool.upgrade.file.Hosts;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
 import dev.catamaran.tool.upgrade.live.SchemaAnswer;
 import dev.catamaran.tool.upgrade.node.Replay;
 import dev.catamaran.tool.upgrade.node.StartupProgress;
+import dev.catamaran.tool.upgrade.node.TrialStart;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
 import dev.catamaran.tool.upgrade.plan.Finding;
@@ -228,12 +230,15 @@ public final class HostsPlatform implements ServerControl {
         List<String> action = List.of("prove", java, option, reads.isEmpty() ? "" : "--replay");
         act(request, out -> out.write((reads + login).getBytes(UTF_8)), action);
         Path output = CommandProcess.logFile(context.job(), request.command(), request.address());
-        new String(Files.readAllBytes(output), UTF_8)
-                .lines()
-                .filter(line -> line.contains(Replay.SUMMARY))
-                .reduce((earlier, later) -> later)
-                .map(line -> "  " + request.address() + ": " + line.strip())
-                .ifPresent(context.log());
+        // the file also has the output of earlier attempts
+        String printed = new String(Files.readAllBytes(output), UTF_8);
+        context.reportTrial(
+                request.address(),
+                printed.substring(Math.max(0, printed.lastIndexOf(TrialStart.STARTED)))
+                        .lines()
+                        .map(String::strip)
+                        .filter(line -> line.startsWith(Replay.SUMMARY) || TrialNotes.isNote(line))
+                        .toList());
     }
 
     @Override

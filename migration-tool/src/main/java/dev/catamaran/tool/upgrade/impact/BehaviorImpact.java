@@ -69,8 +69,8 @@ public record BehaviorImpact(BehaviorChange change, String target, Usage usage) 
         return CheckResult.ofNotes(
                 List.of(
                         hints.isEmpty()
-                                ? "No application was seen to depend on this change: %s."
-                                        .formatted(sentence())
+                                ? "No application was seen to depend on %s: %s."
+                                        .formatted(change.name(), sentence())
                                 : CheckResult.CALLERS
                                         + "%s. %s. If that matters, %s."
                                                 .formatted(
@@ -80,7 +80,7 @@ public record BehaviorImpact(BehaviorChange change, String target, Usage usage) 
     }
 
     /** What changes, without a full stop. */
-    String sentence() {
+    private String sentence() {
         return "On Nacos %s, %s".formatted(target, change.change());
     }
 
@@ -162,15 +162,19 @@ public record BehaviorImpact(BehaviorChange change, String target, Usage usage) 
 
     private static String describe(List<LoggedCall> calls) {
         List<String> routes = calls.stream().map(CallerImpact::route).distinct().sorted().toList();
-        Set<String> services =
+        Set<String> subjects =
                 calls.stream()
-                        .filter(call -> call.parameters().containsKey("serviceName"))
-                        .map(LoggedCall::service)
+                        .map(
+                                call ->
+                                        call.parameters().containsKey("serviceName")
+                                                ? call.service()
+                                                : call.parameters().getOrDefault("dataId", ""))
+                        .filter(name -> !name.isEmpty())
                         .collect(toSet());
         return "%s is called %sby %s"
                 .formatted(
                         String.join(" or ", routes),
-                        services.isEmpty() ? "" : "for " + Baseline.some(services) + " ",
+                        subjects.isEmpty() ? "" : "for " + Baseline.some(subjects) + " ",
                         LoggedCall.describeCallers(calls));
     }
 }

@@ -13,10 +13,13 @@ import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 
 /** Turns the table of release differences and the evidence of use into findings. Pure. */
 public final class CallerImpact {
@@ -25,6 +28,9 @@ public final class CallerImpact {
      * A corrected caller stays in the access log, so the operator can accept calls up to a time.
      */
     private static final String CALLS_UNTIL = "calls-until=";
+
+    private static final Pattern OFFERED_CUTOFF =
+            Pattern.compile("(?<=--accept )calls-until=\\S+Z");
 
     private CallerImpact() {}
 
@@ -53,19 +59,33 @@ public final class CallerImpact {
                     "The target's release is unknown, so the callers were not checked against it."
                             + " catamaran plan lists what changes between two releases.");
         }
+        CheckResult others = CheckResult.ofNotes(behaviors.notes());
+        Set<String> metrics = new HashSet<>(usage.metrics());
+        Set<String> namedRoutes = new HashSet<>();
         for (String from : running) {
             for (String to : targets) {
-                RouteImpact routes = new RouteImpact(from, to, usage);
+                RouteImpact routes = new RouteImpact(from, to, usage, namedRoutes);
                 if (to.equals(ReleaseDifferences.MEMBER)) {
                     notes.addAll(routes.notes());
                     findings.addAll(new PermissionImpact(from, to, usage).findings());
                 } else if (NacosReleases.version(from).compareTo(NacosReleases.version(to)) < 0) {
                     notes.addAll(routes.notes());
                     findings.addAll(routes.findings());
+                    ChannelImpact channels =
+                            new ChannelImpact(
+                                    new GeneratedDifferences(from, to, usage.hasAdapter()), usage);
+                    if (findings.stream().noneMatch(ChannelImpact::isSetting)) {
+                        findings.addAll(channels.findings());
+                    }
+                    others =
+                            others.and(channels.pushes())
+                                    .and(channels.metrics(metrics))
+                                    .withNotes(routes.unknownRoutes());
                     findings.addAll(new NamespaceImpact(from, to, usage).findings());
                     findings.addAll(new PermissionImpact(from, to, usage).findings());
                     if (NacosReleases.renamesDefaultNamespace(
-                            NacosReleases.version(from), NacosReleases.version(to))) {
+                                    NacosReleases.version(from), NacosReleases.version(to))
+                            && usage.missesCallers()) {
                         notes.add(
                                 PublicRoutes.balancerAdvice(to)
                                         + " Change that before the first step.");
@@ -77,10 +97,29 @@ public final class CallerImpact {
         findings.stream()
                 .filter(isAccepted)
                 .forEach(one -> notes.add("You have accepted that " + one.evidence() + "."));
-        return new CheckResult(
-                        findings.stream().filter(isAccepted.negate()).distinct().toList(),
-                        behaviors.notes())
+        return CheckResult.of(withOneCutoff(findings.stream().filter(isAccepted.negate()).toList()))
+                .and(others)
                 .withNotes(notes.stream().map(CheckResult.CALLERS::concat).toList());
+    }
+
+    /** The latest time covers all findings, and lets those with one remedy stand together. */
+    private static List<Finding> withOneCutoff(List<Finding> findings) {
+        String latest =
+                findings.stream()
+                        .flatMap(one -> OFFERED_CUTOFF.matcher(one.remedy()).results())
+                        .map(MatchResult::group)
+                        .max(Comparator.naturalOrder())
+                        .orElse("");
+        return findings.stream()
+                .map(
+                        one ->
+                                new Finding(
+                                        one.node(),
+                                        one.check(),
+                                        one.evidence(),
+                                        OFFERED_CUTOFF.matcher(one.remedy()).replaceAll(latest)))
+                .distinct()
+                .toList();
     }
 
     /** Judges each changed behaviour once, for the first target that introduces it. */
@@ -108,7 +147,7 @@ public final class CallerImpact {
                 BehaviorImpact impact = new BehaviorImpact(change, first.get().to(), usage);
                 result = result.and(impact.judge());
                 if (change.needsAccessLog()) {
-                    unseen.add(impact.sentence() + ".");
+                    unseen.add(change.name());
                 }
             }
         }
@@ -122,9 +161,7 @@ public final class CallerImpact {
                         .distinct()
                         .toList();
         if (!removed.isEmpty()) {
-            unseen.add(
-                    "%d HTTP routes are no longer served. upgrade check --verbose lists them."
-                            .formatted(removed.size()));
+            unseen.add("%d removed HTTP routes".formatted(removed.size()));
             result =
                     result.withNotes(
                             List.of(
@@ -132,12 +169,14 @@ public final class CallerImpact {
                                             + String.join(", ", removed)));
         }
         String note =
-                "Make sure that none of these changes hurts a caller that the check cannot see:\n";
+                "whether such callers depend on what changes: %s. upgrade check --verbose explains"
+                        + " each.";
         return unseen.isEmpty()
                 ? result
-                : CheckResult.ofNotes(
-                                List.of(CheckResult.CALLERS + note + String.join("\n", unseen)))
-                        .and(result);
+                : result.withNotes(
+                        List.of(
+                                CheckResult.NOT_COMPARED
+                                        + note.formatted(String.join(", ", unseen))));
     }
 
     /** Whether a different answer to this call is already accepted, or is judged here alone. */
@@ -145,6 +184,9 @@ public final class CallerImpact {
         String route = route(call);
         return isBeforeCutoff(call, accepted)
                 || PublicRoutes.isHealthCheck(route)
+                || BehaviorChange.ALL.stream()
+                        .filter(change -> accepted.contains(change.name()))
+                        .anyMatch(change -> change.calls().matcher(call.text()).find())
                 || (accepted.contains(RouteImpact.REMOVED)
                         && GeneratedDifferences.isEverRemoved(route))
                 || (accepted.contains(NamespaceImpact.CHANGED)

@@ -8,17 +8,24 @@ import dev.catamaran.tool.live.nacos.replay.PublicRoutes;
 import dev.catamaran.tool.release.GeneratedDifferences;
 import dev.catamaran.tool.release.ReleaseDifferences;
 import dev.catamaran.tool.upgrade.callers.LoggedCall;
+import dev.catamaran.tool.upgrade.plan.Baseline;
+import dev.catamaran.tool.upgrade.plan.CheckResult;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/** Finds calls of routes that the target has removed, answers with other fields, or protects. */
-record RouteImpact(String from, String to, Usage usage) {
+/**
+ * Finds calls of routes that the target has removed, answers with other fields, or protects.
+ *
+ * @param named what has been said about an earlier target, and need not be repeated; grows
+ */
+record RouteImpact(String from, String to, Usage usage, Set<String> named) {
     static final String REMOVED = "route-removed";
 
     /** A load balancer polls a health route; a person or a start script gets a few answers. */
@@ -34,18 +41,23 @@ record RouteImpact(String from, String to, Usage usage) {
         List<Finding> findings = new ArrayList<>();
         for (List<LoggedCall> calls : callsByRoute()) {
             String route = CallerImpact.route(calls.get(0));
-            if (isRemoved(route) && blocks(route, calls)) {
+            if (isRemoved(route) && blocks(route, calls) && named.add("removed " + route)) {
                 String evidence = describe("does not serve", route, calls);
+                // nobody can make an SDK call another route
+                boolean ofSdks =
+                        calls.stream().allMatch(call -> call.userAgent().startsWith("Nacos-"));
                 String remedy =
                         needsAdapter(route)
                                 ? "give the target the plugin "
                                         + Plugins.LEGACY_ADAPTER
                                         + ", or move these callers to the v3 API"
-                                : PublicRoutes.replacement(route, to)
-                                        .map("have these callers use "::concat)
-                                        .orElse(
-                                                "stop these calls, or give the target the plugin"
-                                                        + " that serves them");
+                                : ofSdks
+                                        ? "move these applications to an SDK of 2.x"
+                                        : PublicRoutes.replacement(route, to)
+                                                .map("have these callers use "::concat)
+                                                .orElse(
+                                                        "stop these calls, or give the target the"
+                                                                + " plugin that serves them");
                 findings.add(CallerImpact.finding(REMOVED, evidence, remedy, calls));
             }
         }
@@ -71,10 +83,6 @@ record RouteImpact(String from, String to, Usage usage) {
         }
         if (!to.equals(ReleaseDifferences.MEMBER)) {
             note(
-                            "The check cannot tell whether Nacos %s serves %s, which %s.",
-                            usage.calls(), this::isUnknown)
-                    .ifPresent(notes::add);
-            note(
                             "Nacos %s does not serve %s, which %s.",
                             usage.counted(), this::isRemovedWithAnyParameters)
                     .ifPresent(notes::add);
@@ -82,10 +90,23 @@ record RouteImpact(String from, String to, Usage usage) {
         return notes;
     }
 
+    List<String> unknownRoutes() {
+        return note(
+                        CheckResult.NOT_COMPARED
+                                + "whether Nacos %s serves %s, which %s. The trial asks it.",
+                        usage.calls(),
+                        route -> isUnknown(route) && named.add("unknown " + route))
+                .stream()
+                .toList();
+    }
+
     /** No log shows which fields a caller reads, so a changed field is only a note. */
     private Optional<String> changedFields(String route, List<LoggedCall> calls) {
         List<String> fields =
-                new GeneratedDifferences(from, to, usage.hasAdapter()).changedFields(route);
+                new GeneratedDifferences(from, to, usage.hasAdapter())
+                        .changedFields(route).stream()
+                                .filter(field -> named.add(route + " " + field))
+                                .toList();
         List<LoggedCall> readers =
                 calls.stream().filter(call -> !call.userAgent().matches(TOLERANT_AGENTS)).toList();
         String change =
@@ -110,8 +131,7 @@ record RouteImpact(String from, String to, Usage usage) {
                         + LoggedCall.describeCallers(calls);
         return calls.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        String.format(format, to, String.join(", ", byRoute.keySet()), callers));
+                : Optional.of(String.format(format, to, Baseline.some(byRoute.keySet()), callers));
     }
 
     /** The gate compares the route for Prometheus after each replacement. */
@@ -119,7 +139,7 @@ record RouteImpact(String from, String to, Usage usage) {
         return new GeneratedDifferences(from, to, usage.hasAdapter()).route(route)
                         == GeneratedDifferences.Route.UNKNOWN
                 && !isRemoved(route)
-                && !route.equals("GET /actuator/prometheus");
+                && !PublicRoutes.isMetrics(route);
     }
 
     /** A counter does not show the parameters that select a handler, and counts peers too. */

@@ -1,6 +1,7 @@
 package dev.catamaran.tool.upgrade.impact;
 
 import dev.catamaran.registry.records.InstanceRecord;
+import dev.catamaran.registry.records.ServiceRecord;
 import dev.catamaran.tool.model.config.ConfigKey;
 import dev.catamaran.tool.model.config.ContentKey;
 import dev.catamaran.tool.upgrade.callers.LoggedCall;
@@ -8,6 +9,7 @@ import dev.catamaran.tool.upgrade.plan.Client;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -16,6 +18,7 @@ import java.util.stream.Stream;
  *
  * @param content the stored configs with their MD5s, and the roles and permissions
  * @param authEnabled whether the servers enforce permissions
+ * @param metrics the names of the metrics that a server exposes
  * @param counted the calls that the servers have counted, if an access log is lacking
  * @param missesCallers whether an access log is lacking
  * @param hasAdapter whether the target gets the plugin that serves the v1 and v2 routes on 3.2
@@ -26,7 +29,9 @@ public record Usage(
         List<Listener> listeners,
         boolean authEnabled,
         List<InstanceRecord> instances,
+        List<ServiceRecord> services,
         List<Client> clients,
+        Set<String> metrics,
         List<LoggedCall> counted,
         boolean missesCallers,
         boolean hasAdapter) {
@@ -41,7 +46,9 @@ public record Usage(
                 listeners,
                 authEnabled,
                 instances,
+                services,
                 clients,
+                metrics,
                 counted,
                 missesCallers,
                 hasAdapter);

@@ -1,6 +1,6 @@
 package dev.catamaran.tool.upgrade.impact;
 
-import dev.catamaran.tool.upgrade.callers.LoggedCall;
+import dev.catamaran.tool.live.nacos.replay.ReadRequest;
 import dev.catamaran.tool.upgrade.plan.Client;
 import java.io.IOException;
 import java.util.List;
@@ -12,6 +12,9 @@ public interface UsageClient {
 
     boolean requiresLogin(String address) throws IOException;
 
-    /** The calls that a server has counted since its start; none if it does not expose that. */
-    List<LoggedCall> countedCalls(String address) throws IOException;
+    /** A server's page for Prometheus; empty if it does not expose one. */
+    String metrics(String address) throws IOException;
+
+    /** The media type in which a server answers this read; empty if it does not serve it. */
+    String contentType(String address, ReadRequest read) throws IOException;
 }

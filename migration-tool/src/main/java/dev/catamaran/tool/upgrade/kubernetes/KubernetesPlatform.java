@@ -271,7 +271,7 @@ public final class KubernetesPlatform implements ServerControl {
             Member node = Member.parse(request.address()).orElseThrow();
             List<String> compared =
                     parts().helpers().prove(parts().settings(), node, context.trial());
-            compared.forEach(line -> log.accept("  " + line));
+            context.reportTrial(request.address(), compared);
             proved = true;
         }
     }

@@ -4,8 +4,7 @@ import dev.catamaran.tool.live.Parallel;
 import dev.catamaran.tool.live.nacos.Catalog;
 import dev.catamaran.tool.live.nacos.ServerApi;
 import dev.catamaran.tool.live.nacos.ServerReply;
-import dev.catamaran.tool.upgrade.callers.LoggedCall;
-import dev.catamaran.tool.upgrade.callers.RouteCounters;
+import dev.catamaran.tool.live.nacos.replay.ReadRequest;
 import dev.catamaran.tool.upgrade.impact.Usage;
 import dev.catamaran.tool.upgrade.impact.UsageClient;
 import dev.catamaran.tool.upgrade.plan.Client;
@@ -15,7 +14,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** Reads listeners, counters and the login switch from running servers. */
+/** Reads listeners, metrics and the authentication switch from running servers. */
 record HttpUsageClient(Function<String, NodeReader> nodes) implements UsageClient {
     private static final int PARALLEL = 8;
 
@@ -50,8 +49,17 @@ record HttpUsageClient(Function<String, NodeReader> nodes) implements UsageClien
     }
 
     @Override
-    public List<LoggedCall> countedCalls(String address) throws IOException {
+    public String metrics(String address) throws IOException {
         ServerReply metrics = new ServerApi(nodes.apply(address).anonymous()::probe).prometheus();
-        return metrics.isOk() ? RouteCounters.parse(metrics.text()) : List.of();
+        return metrics.isOk() ? metrics.text() : "";
+    }
+
+    @Override
+    public String contentType(String address, ReadRequest read) throws IOException {
+        ServerReply reply = nodes.apply(address).server().probe(read.call());
+        return reply.header("Content-Type")
+                .filter(any -> reply.isOk())
+                .orElse("")
+                .replaceFirst(";.*", "");
     }
 }

@@ -14,6 +14,7 @@ import dev.catamaran.tool.upgrade.Observer;
 import dev.catamaran.tool.upgrade.Platform;
 import dev.catamaran.tool.upgrade.Saved;
 import dev.catamaran.tool.upgrade.StepFailedException;
+import dev.catamaran.tool.upgrade.callers.TrialNotes;
 import dev.catamaran.tool.upgrade.driver.Admission;
 import dev.catamaran.tool.upgrade.driver.Driver;
 import dev.catamaran.tool.upgrade.driver.InheritedJob;
@@ -221,7 +222,7 @@ public record UpgradeJob(
         boolean upgraded = result.outcome() == Driver.Outcome.UPGRADED;
         List<String> left =
                 progress.restarts() ? List.of() : platform.inspector().leftBehind(upgraded);
-        List<String> lines = new ArrayList<>();
+        List<String> lines = new ArrayList<>(upgraded ? TrialNotes.read(folder) : List.of());
         if (upgraded || result.outcome() == Driver.Outcome.SECURED) {
             lines.addAll(securityLines(store.read(Saved.SECURITY)));
         }

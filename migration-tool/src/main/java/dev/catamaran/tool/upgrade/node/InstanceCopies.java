@@ -10,6 +10,7 @@ import dev.catamaran.tool.live.nacos.Instances;
 import dev.catamaran.tool.live.nacos.ServerReply;
 import dev.catamaran.tool.release.BehaviorChange;
 import dev.catamaran.tool.upgrade.Ticker;
+import dev.catamaran.tool.upgrade.callers.TrialNotes;
 import dev.catamaran.tool.upgrade.impact.BehaviorImpact;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -104,8 +105,9 @@ final class InstanceCopies {
                         Map.of());
         Map<InstanceKey, String> control = differences(trial, List.of(plain));
         if (!control.isEmpty()) {
-            return "No instance was compared, because the trial server refuses even a plain instance: %s."
-                    .formatted(String.join("", control.values()));
+            return TrialNotes.NOT_COMPARED
+                    + "the instances, because the trial server refuses even a plain instance: %s."
+                            .formatted(String.join("", control.values()));
         }
         List<InstanceRecord> tried = originals.stream().limit(LIMIT).toList();
         Map<InstanceKey, String> differences = differences(trial, tried);

@@ -2,12 +2,18 @@ package dev.catamaran.tool.upgrade.node;
 
 import static java.util.stream.Collectors.joining;
 
+import dev.catamaran.registry.records.InstanceKey;
+import dev.catamaran.registry.records.InstanceRecord;
+import dev.catamaran.registry.records.LegacyExtras;
+import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.tool.live.nacos.ConfigClient;
+import dev.catamaran.tool.live.nacos.Instances;
 import dev.catamaran.tool.live.nacos.LiveServer;
 import dev.catamaran.tool.live.nacos.ServedConfig;
 import dev.catamaran.tool.live.nacos.ServerKind;
 import dev.catamaran.tool.live.nacos.ServerReply;
 import dev.catamaran.tool.live.nacos.replay.JsonFields;
+import dev.catamaran.tool.live.nacos.replay.PublicRoutes;
 import dev.catamaran.tool.live.nacos.replay.ReadRequest;
 import dev.catamaran.tool.model.config.ConfigKey;
 import dev.catamaran.tool.model.config.ContentKey;
@@ -17,6 +23,8 @@ import dev.catamaran.tool.upgrade.Canary;
 import dev.catamaran.tool.upgrade.Ticker;
 import dev.catamaran.tool.upgrade.callers.ReadSample;
 import dev.catamaran.tool.upgrade.callers.ReadSample.Read;
+import dev.catamaran.tool.upgrade.callers.TrialNotes;
+import dev.catamaran.tool.upgrade.plan.Baseline;
 import dev.catamaran.tool.upgrade.plan.Content;
 import java.io.IOException;
 import java.time.Duration;
@@ -27,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -35,8 +44,8 @@ import java.util.stream.Stream;
 
 /**
  * Sends the same reads to the running server and to a trial, and compares the status, a config's
- * content, and the fields of other answers. The trial hears of no publish, so a read counts only if
- * the running server's answer has not changed since before the trial started.
+ * content, the fields of other answers, and the headers. The trial hears of no publish, so a read
+ * counts only if the running server's answer has not changed since before the trial started.
  */
 public final class Replay {
     /** With {@code --accept}, nothing is replayed. */
@@ -52,6 +61,16 @@ public final class Replay {
     /** A server that has just started, or has just taken a config, needs a moment to serve it. */
     private static final long SETTLE_MS = 10_000;
 
+    /** The headers by which a client or a proxy treats an answer. */
+    private static final List<String> HEADERS =
+            List.of(
+                    "Content-Type",
+                    "Content-MD5",
+                    "Config-Type",
+                    "Encrypted-Data-Key",
+                    "Location",
+                    "Access-Control-Allow-Origin");
+
     /** The trial server works, but answers differently. */
     public static final class AnswersDifferException extends IOException {
         AnswersDifferException(String message) {
@@ -60,18 +79,31 @@ public final class Replay {
     }
 
     /** The MD5 is that of a config's content, and empty without one. */
-    private record Answer(int status, String md5, String lastModified, JsonFields fields) {
+    private record Answer(
+            int status,
+            boolean hasRoute,
+            String md5,
+            String lastModified,
+            JsonFields fields,
+            Map<String, String> headers) {
         static Answer of(LiveServer server, ReadRequest request) throws IOException {
             ServerReply reply = server.probe(request.call());
             String content = request.content(reply);
-            JsonFields fields = JsonFields.of(request.envelope(reply));
-            return content.isEmpty()
-                    ? new Answer(reply.status(), "", "", fields)
-                    : new Answer(
-                            reply.status(),
-                            Release.md5Of(content),
-                            request.lastModified(reply),
-                            fields);
+            Map<String, String> headers = new TreeMap<>();
+            for (String name : reply.isOk() ? HEADERS : List.<String>of()) {
+                // JSON has no other character set
+                reply.header(name)
+                        .map(value -> value.replaceFirst("(?i)(?<=json); ?charset=utf-8", ""))
+                        .ifPresent(value -> headers.put(name, value));
+            }
+            return new Answer(
+                    reply.status(),
+                    // Spring's own answer to an unknown path names that path
+                    !reply.isNoRoute() || (reply.status() == 404 && !reply.anyJson().has("path")),
+                    content.isEmpty() ? "" : Release.md5Of(content),
+                    content.isEmpty() ? "" : request.lastModified(reply),
+                    JsonFields.of(request.envelope(reply)),
+                    headers);
         }
     }
 
@@ -82,8 +114,10 @@ public final class Replay {
     private final List<Read> stored;
     private final Map<Read, Answer> recorded = new LinkedHashMap<>();
 
-    /** For each route, the fields that the trial lacks or gives another type. */
-    private final Map<String, Set<String>> changedFields = new TreeMap<>();
+    /** For each route, the differences that are no evidence of harm. */
+    private final Map<String, Set<String>> changes = new TreeMap<>();
+
+    private final Set<String> skippedRoutes = new TreeSet<>();
 
     private final int sampled;
     private final long recordingMs;
@@ -98,11 +132,15 @@ public final class Replay {
         String encrypted = "an encrypted config, which needs its encryption plugin";
         Predicate<ConfigKey> isPlain =
                 key -> key.namespace().isEmpty() && !ContentKey.isEncrypted(key);
+        Predicate<ConfigKey> isOther = isPlain.or(ContentKey::isEncrypted).negate();
         this.stored =
-                Stream.concat(
+                Stream.of(
                                 some(configs, ContentKey::isEncrypted, encrypted),
-                                some(configs, isPlain, "a config of the default namespace"))
+                                some(configs, isPlain, "a config of the default namespace"),
+                                some(configs, isOther, "a stored config"))
+                        .flatMap(reads -> reads)
                         .toList();
+        sample.reads().forEach(read -> skippedRoutes.add(read.request().route()));
         List<Read> reads =
                 Stream.concat(stored.stream(), sample.reads().stream())
                         .filter(read -> read.request().canBeReplayed())
@@ -134,7 +172,7 @@ public final class Replay {
     }
 
     /**
-     * Compares the trial's answers, and returns a summary.
+     * Compares the trial's answers, and returns a summary, with a further line for each note.
      *
      * @param inTrial the configs that the trial's store can serve. For others in the default
      *     namespace, a probe config shows whether the caller's route and spelling still reach it
@@ -145,17 +183,26 @@ public final class Replay {
         long beganMs = ticker.nowMs();
         String probeId = "replay-" + UUID.randomUUID();
         // a target without the v1 API harms only callers of that API, and those are in the sample
-        if (kind.isV3()
-                && trial.probe(ReadRequest.of(new ConfigKey("", "", "")).call()).isNoRoute()) {
-            stored.forEach(recorded::remove);
-        }
+        boolean lacksV1 = !servesV1(trial, kind);
         List<Comparison> comparisons = new ArrayList<>();
         for (Map.Entry<Read, Answer> one : recorded.entrySet()) {
             Read read = one.getKey();
             Answer answer = one.getValue();
             Optional<ConfigKey> lacking = read.request().config().filter(inTrial.negate());
-            if (lacking.isEmpty()) {
-                comparisons.add(new Comparison(read, answer, read.request(), answer.md5()));
+            if (lacking.isEmpty() && lacksV1 && stored.contains(read)) {
+                read.request()
+                        .config()
+                        // the v3 API leaves the decryption to the client
+                        .filter(key -> !ContentKey.isEncrypted(key) && answer.status() == 200)
+                        .map(ReadRequest::ofV3)
+                        .ifPresent(
+                                v3 ->
+                                        comparisons.add(
+                                                new Comparison(read, answer, v3, answer.md5())));
+            } else if (lacking.isEmpty()) {
+                ReadRequest request =
+                        withStandIn(read.request(), new Instances(trial::probe, kind));
+                comparisons.add(new Comparison(read, answer, request, answer.md5()));
             } else if (Content.isInMergedNamespace(lacking.get())
                     && !answer.md5().isEmpty()
                     && !stored.contains(read)) {
@@ -163,9 +210,10 @@ public final class Replay {
                 comparisons.add(new Comparison(read, answer, probing, Release.md5Of(probeId)));
             }
         }
+        comparisons.forEach(one -> skippedRoutes.remove(one.request().route()));
         ServedConfig probe = new ServedConfig(Canary.GROUP, probeId, kind);
         boolean needsProbe =
-                comparisons.stream().anyMatch(one -> !one.request().equals(one.read().request()));
+                comparisons.stream().anyMatch(one -> one.md5().equals(Release.md5Of(probeId)));
         try {
             if (needsProbe) {
                 trial.call(probe.publication(probeId)).requireOk();
@@ -177,20 +225,50 @@ public final class Replay {
             }
         }
         long tookMs = recordingMs + ticker.nowMs() - beganMs;
-        if (comparisons.isEmpty()) {
-            return SUMMARY
-                    + "no reads, because there is no logged read and no config that this trial can"
-                    + " serve.";
+        skippedRoutes.removeIf(PublicRoutes::isMetrics);
+        StringJoiner lines = new StringJoiner("\n");
+        lines.add(
+                SUMMARY
+                        + (comparisons.isEmpty()
+                                ? "no reads."
+                                : "%d of %d sampled reads in %d ms%s."
+                                        .formatted(
+                                                comparisons.size(),
+                                                sampled,
+                                                tookMs,
+                                                changes.isEmpty()
+                                                        ? ", with no difference beyond the known"
+                                                                + " ones"
+                                                        : "")));
+        changes.forEach(
+                (route, how) ->
+                        lines.add(TrialNotes.DIFFERS + route + " " + Baseline.some(how) + "."));
+        if (!skippedRoutes.isEmpty()) {
+            lines.add(
+                    TrialNotes.NOT_COMPARED
+                            + "the logged calls of %s.".formatted(Baseline.some(skippedRoutes)));
         }
-        String result =
-                changedFields.isEmpty()
-                        ? ", with no difference beyond the known ones."
-                        : ". Warning: the target drops or changes these fields: "
-                                + changedFields
-                                + ".";
-        return SUMMARY
-                + "%d of %d sampled reads in %d ms%s"
-                        .formatted(comparisons.size(), sampled, tookMs, result);
+        return lines.toString();
+    }
+
+    static boolean servesV1(LiveServer trial, ServerKind kind) throws IOException {
+        return !kind.isV3()
+                || !trial.probe(ReadRequest.of(new ConfigKey("", "", "")).call()).isNoRoute();
+    }
+
+    /** A trial has no ephemeral instance, so a read of a service gets an offline one to find. */
+    private static ReadRequest withStandIn(ReadRequest request, Instances trial)
+            throws IOException {
+        Optional<ServiceKey> service = request.service().filter(any -> request.namesRecord());
+        if (service.isEmpty()) {
+            return request;
+        }
+        InstanceKey key = new InstanceKey(service.get(), "127.0.2.1", 9, "");
+        InstanceRecord standIn =
+                new InstanceRecord(
+                        key, 1, false, true, true, new TreeMap<>(), "", LegacyExtras.NONE);
+        trial.transport().send(trial.registration(standIn));
+        return request.forInstance(key);
     }
 
     private void awaitSameAnswers(
@@ -201,6 +279,18 @@ public final class Replay {
         while (!differing.isEmpty() && ticker.nowMs() < deadline) {
             ticker.pause(Duration.ofSeconds(1));
             differing = differences(List.copyOf(differing.keySet()), running, trial);
+        }
+        // the trial may just lack what such a read names
+        for (Comparison one : List.copyOf(differing.keySet())) {
+            Answer answer = Answer.of(trial, one.request());
+            if (one.request().namesRecord() && answer.hasRoute()) {
+                differing.remove(one);
+                if (one.request().service().isPresent()) {
+                    note(one, "answers %d instead of 200".formatted(answer.status()));
+                } else {
+                    skippedRoutes.add(one.request().route());
+                }
+            }
         }
         if (!differing.isEmpty()) {
             String named =
@@ -219,12 +309,13 @@ public final class Replay {
         for (Comparison one : comparisons) {
             Answer answer = Answer.of(trial, one.request());
             boolean sameStatus = answer.status() == one.recorded().status();
-            String route = one.request().route();
-            // no log shows which fields a caller reads, so a changed one does not stop the job
-            for (String field : one.recorded().fields().changedIn(answer.fields())) {
-                if (!GeneratedDifferences.knowsField(route, field)) {
-                    changedFields.computeIfAbsent(route, first -> new TreeSet<>()).add(field);
-                }
+            if (one.request().path().equals(one.read().request().path())) {
+                noteFields(one, answer);
+            }
+            if (!stored.contains(one.read())
+                    && sameStatus
+                    && answer.md5().equals(one.recorded().md5())) {
+                noteHeaders(one, answer);
             }
             if (!(sameStatus && answer.md5().equals(one.md5()))
                     && !hasChanged(one, answer, running)) {
@@ -238,6 +329,40 @@ public final class Replay {
             }
         }
         return differences;
+    }
+
+    /** No log shows which fields a caller reads, so a changed one does not stop the job. */
+    private void noteFields(Comparison one, Answer answer) {
+        JsonFields before = one.recorded().fields();
+        for (String field : before.changedIn(answer.fields())) {
+            if (!GeneratedDifferences.knowsField(one.request().route(), field)) {
+                note(
+                        one,
+                        "drops or changes the field " + before.describeIn(answer.fields(), field));
+            }
+        }
+    }
+
+    private void noteHeaders(Comparison one, Answer answer) {
+        for (Map.Entry<String, String> header : one.recorded().headers().entrySet()) {
+            String name = header.getKey();
+            String now = answer.headers().getOrDefault(name, "");
+            // the check has named the configs that become plain text
+            boolean isKnown = one.request().config().isPresent() && now.startsWith("text/plain");
+            if (!now.equalsIgnoreCase(header.getValue()) && !isKnown) {
+                note(
+                        one,
+                        now.isEmpty()
+                                ? "drops the header " + name
+                                : "changes the header "
+                                        + name
+                                        + (name.endsWith("Type") ? " to " + now : ""));
+            }
+        }
+    }
+
+    private void note(Comparison one, String difference) {
+        changes.computeIfAbsent(one.request().route(), first -> new TreeSet<>()).add(difference);
     }
 
     /** Whether a write since the recording can explain the trial's answer. */

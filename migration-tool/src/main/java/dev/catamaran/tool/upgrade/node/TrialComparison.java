@@ -1,18 +1,25 @@
 package dev.catamaran.tool.upgrade.node;
 
+import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.registry.records.InstanceRecord;
+import dev.catamaran.registry.records.ServiceRecord;
 import dev.catamaran.tool.live.Credentials;
 import dev.catamaran.tool.live.ServerAddress;
 import dev.catamaran.tool.live.nacos.ConfigClient;
 import dev.catamaran.tool.live.nacos.Instances;
 import dev.catamaran.tool.live.nacos.LiveServer;
-import dev.catamaran.tool.live.nacos.ServerKind;
+import dev.catamaran.tool.live.nacos.Namespaces;
+import dev.catamaran.tool.live.nacos.ServerApi;
+import dev.catamaran.tool.live.nacos.replay.Pushes;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.model.config.ConfigKey;
+import dev.catamaran.tool.release.GeneratedDifferences;
 import dev.catamaran.tool.upgrade.Ticker;
 import dev.catamaran.tool.upgrade.callers.ReadSample;
 import dev.catamaran.tool.upgrade.live.HttpCluster;
+import dev.catamaran.tool.upgrade.node.ChannelComparison.Side;
 import dev.catamaran.tool.upgrade.plan.Content;
+import dev.catamaran.tool.upgrade.plan.Inventory;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +32,9 @@ public record TrialComparison(
         Credentials login,
         Optional<TrialContentCheck> content,
         Optional<Replay> replay,
-        List<InstanceRecord> instances) {
+        List<String> subscribers,
+        List<InstanceRecord> instances,
+        List<ServiceRecord> services) {
 
     /** Must precede the trial's start, and any copy of the server's store. */
     public static TrialComparison begin(
@@ -41,15 +50,22 @@ public record TrialComparison(
                         ? Optional.of(TrialContentCheck.begin(node, contextPath, login))
                         : Optional.empty();
         if (sample.isEmpty()) {
-            return new TrialComparison(running, login, content, Optional.empty(), List.of());
+            return new TrialComparison(
+                    running, login, content, Optional.empty(), List.of(), List.of(), List.of());
         }
         List<ConfigKey> configs = content.map(TrialContentCheck::configs).orElse(List.of());
         try (LiveServer server = new LiveServer(running, login);
                 HttpCluster cluster = new HttpCluster(contextPath, login, "")) {
             Replay replay = new Replay(server, sample.get(), configs, Ticker.SYSTEM);
-            List<InstanceRecord> instances =
-                    cluster.inventory(node.toString()).instances().toList();
-            return new TrialComparison(running, login, content, Optional.of(replay), instances);
+            Inventory inventory = cluster.inventory(node.toString());
+            return new TrialComparison(
+                    running,
+                    login,
+                    content,
+                    Optional.of(replay),
+                    sample.get().subscribers(),
+                    inventory.instances().toList(),
+                    inventory.services());
         } catch (IOException e) {
             throw new IOException(
                     "the running server did not answer the reads to replay: %s. Run again, or add --accept %s"
@@ -67,25 +83,81 @@ public record TrialComparison(
     public List<String> requireIn(ServerAddress trial, Credentials trialLogin, boolean ownStore)
             throws IOException, InterruptedException {
         List<String> lines = new ArrayList<>();
-        if (content.isPresent()) {
-            lines.add(content.get().requireIn(trial, trialLogin));
+        if (content.isEmpty() && replay.isEmpty()) {
+            return lines;
         }
-        if (replay.isPresent()) {
-            try (LiveServer server = new LiveServer(running, login);
-                    LiveServer target = new LiveServer(trial, trialLogin)) {
-                ServerKind from = TrialStart.kind(server);
-                ServerKind to = TrialStart.kind(target);
-                boolean servesDefault = ownStore || from.isV3() || !to.isV3();
-                Predicate<ConfigKey> inTrial =
-                        key ->
-                                content.isPresent()
-                                        && (servesDefault || !Content.isInMergedNamespace(key));
-                String reads =
-                        replay.get().compare(new ConfigClient(server, from), target, to, inTrial);
-                InstanceCopies copies = new InstanceCopies(instances, Ticker.SYSTEM);
-                lines.add(reads + " " + copies.compare(new Instances(target::probe, to)));
+        try (LiveServer server = new LiveServer(running, login);
+                LiveServer target = new LiveServer(trial, trialLogin)) {
+            if (replay.isPresent()) {
+                // first, because the content's comparison would offer to accept its symptom
+                requireDefaultNamespace(side(server), side(target));
+            }
+            if (content.isPresent()) {
+                lines.add(content.get().requireIn(trial, trialLogin));
+            }
+            if (replay.isPresent()) {
+                lines.addAll(compareAnswers(side(server), side(target), ownStore));
             }
         }
         return lines;
+    }
+
+    private static Side side(LiveServer server) throws IOException {
+        return new Side(server, TrialStart.kind(server));
+    }
+
+    /** A database plugin can store the default namespace under an ID of its own. */
+    static void requireDefaultNamespace(Side from, Side to) throws IOException {
+        Optional<String> before = new Namespaces(from.server(), from.kind()).defaultId();
+        Optional<String> after = new Namespaces(to.server(), to.kind()).defaultId();
+        boolean isMigrated = before.equals(Optional.of("")) && to.kind().isV3();
+        if (before.isPresent() && after.isPresent() && !before.equals(after) && !isMigrated) {
+            throw new Replay.AnswersDifferException(
+                    "its default namespace has the ID '%s', and the running server's has '%s'. Clients without a namespace would find no config. Give the target a database plugin with the same ID, or have your DBA copy those rows to the tenant_id '%1$s' and then add --accept %s"
+                            .formatted(after.get(), before.get(), Replay.ANSWERS_DIFFER));
+        }
+    }
+
+    private List<String> compareAnswers(Side from, Side to, boolean ownStore)
+            throws IOException, InterruptedException {
+        boolean servesDefault = ownStore || from.kind().isV3() || !to.kind().isV3();
+        Predicate<ConfigKey> inTrial =
+                key -> content.isPresent() && (servesDefault || !Content.isInMergedNamespace(key));
+        ConfigClient configs = new ConfigClient(from.server(), from.kind());
+        List<String> lines = new ArrayList<>();
+        lines.add(
+                new InstanceCopies(instances, Ticker.SYSTEM)
+                        .compare(new Instances(to.server()::probe, to.kind())));
+        lines.addAll(
+                replay.orElseThrow()
+                        .compare(configs, to.server(), to.kind(), inTrial)
+                        .lines()
+                        .toList());
+        String release = release(from);
+        List<String> channels = new ArrayList<>();
+        if (Replay.servesV1(to.server(), to.kind())) {
+            channels.add(Pushes.LONG_POLL);
+            subscribers.forEach(agent -> channels.add(Pushes.udp(agent)));
+        }
+        if (!release.startsWith("1.")) {
+            channels.add(Pushes.GRPC);
+        }
+        ChannelComparison comparison =
+                new ChannelComparison(
+                        from,
+                        to,
+                        new GeneratedDifferences(release, release(to), true),
+                        Ticker.SYSTEM);
+        lines.addAll(comparison.pushes(channels));
+        lines.addAll(comparison.settings(services));
+        lines.addAll(comparison.metrics());
+        return lines;
+    }
+
+    private static String release(Side side) throws IOException {
+        String version = new ServerApi(side.server()::probe, side.kind()).state().version();
+        return MemberVersion.parse(version)
+                .orElseThrow(() -> new IOException(side.server().address() + " names no release"))
+                .toString();
     }
 }

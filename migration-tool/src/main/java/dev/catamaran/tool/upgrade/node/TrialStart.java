@@ -1,10 +1,14 @@
 package dev.catamaran.tool.upgrade.node;
 
+import dev.catamaran.registry.records.InstanceRecord;
+import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.tool.live.Credentials;
 import dev.catamaran.tool.live.ServerAddress;
+import dev.catamaran.tool.live.nacos.Instances;
 import dev.catamaran.tool.live.nacos.LiveServer;
 import dev.catamaran.tool.live.nacos.ServedConfig;
 import dev.catamaran.tool.live.nacos.ServerApi;
+import dev.catamaran.tool.live.nacos.ServerCall;
 import dev.catamaran.tool.live.nacos.ServerKind;
 import dev.catamaran.tool.live.nacos.ServerReply;
 import dev.catamaran.tool.model.Member;
@@ -39,6 +43,9 @@ public record TrialStart(
         Path workDir,
         boolean comparesContent,
         Optional<ReadSample> sample) {
+
+    /** Begins the first line of the result. */
+    public static final String STARTED = "The target started";
 
     private static final Duration START_LIMIT = Duration.ofMinutes(4);
     private static final Duration SERVE_LIMIT = Duration.ofSeconds(25);
@@ -105,7 +112,8 @@ public record TrialStart(
                                 .formatted(node, why, copy.logs()),
                         e instanceof Replay.AnswersDifferException ? List.of() : log.tail());
             }
-            return "The target started with the settings of %s and served %s."
+            return STARTED
+                    + " with the settings of %s and served %s."
                             .formatted(node, login.isNone() ? "a config" : "a login and a config")
                     + compared.stream().map("\n"::concat).collect(Collectors.joining());
         } catch (Refusal refusal) {
@@ -185,7 +193,7 @@ public record TrialStart(
                                     + " anonymous read");
                 }
                 if (config.kind().isV3()) {
-                    publishAsHttpClient(server, config, content);
+                    callAsHttpClient(server, config, content);
                 }
             } finally {
                 deleted = server.call(config.removal());
@@ -199,16 +207,32 @@ public record TrialStart(
      * from a plugin which the operator builds. A server without that API passes, because the check
      * names its callers.
      */
-    private static void publishAsHttpClient(LiveServer server, ServedConfig config, String content)
+    private static void callAsHttpClient(LiveServer server, ServedConfig config, String content)
             throws IOException {
-        ServerReply reply =
-                server.probe(
-                        new ServedConfig(config.group(), config.dataId()).publication(content));
-        if (reply.status() == HttpURLConnection.HTTP_INTERNAL_ERROR) {
-            throw new IOException(
-                    "it answers 500 when an HTTP client publishes a config through the v1 API. If"
-                            + " the target has the legacy adapter, build that jar for this Nacos"
-                            + " release, with -Dmaven.compiler.parameters=true");
+        ServedConfig v1 = new ServedConfig(config.group(), config.dataId());
+        Instances naming = new Instances(server::probe);
+        InstanceRecord instance =
+                Instances.plain(
+                        ServiceKey.of("", config.group(), config.dataId()),
+                        "127.0.2.1",
+                        9,
+                        true,
+                        Map.of());
+        for (ServerCall call :
+                List.of(
+                        v1.publication(content),
+                        v1.reading(),
+                        naming.registration(instance),
+                        naming.heartbeat(instance),
+                        naming.listing(instance.service()),
+                        naming.edit(instance),
+                        naming.removal(instance),
+                        v1.removal())) {
+            if (server.probe(call).status() == HttpURLConnection.HTTP_INTERNAL_ERROR) {
+                throw new IOException(
+                        "it answers 500 to %s, which HTTP clients call through the v1 API. If the target has the legacy adapter, build that jar for this Nacos release, with -Dmaven.compiler.parameters=true"
+                                .formatted(call));
+            }
         }
     }
 

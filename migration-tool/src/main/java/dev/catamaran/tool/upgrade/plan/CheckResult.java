@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -33,6 +34,9 @@ public record CheckResult(
 
     /** Begins a note on something that a job holds, or may have left. */
     public static final String LEFTOVERS = "Leftovers: ";
+
+    /** Begins a note on something that the check could not look at. */
+    public static final String NOT_COMPARED = "Not compared: ";
 
     public static final CheckResult NOTHING = new CheckResult(List.of(), List.of());
 
@@ -75,6 +79,20 @@ public record CheckResult(
     /** The last of the releases; empty if there is none. */
     public String target() {
         return releases.isEmpty() ? "" : releases.get(releases.size() - 1);
+    }
+
+    public CheckResult withEvidence(UnaryOperator<String> change) {
+        List<Finding> changed =
+                findings.stream()
+                        .map(
+                                one ->
+                                        new Finding(
+                                                one.node(),
+                                                one.check(),
+                                                change.apply(one.evidence()),
+                                                one.remedy()))
+                        .toList();
+        return new CheckResult(changed, notes, clients, releases, embedded, stores, extensions);
     }
 
     public CheckResult withNotes(List<String> more) {

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -18,7 +19,8 @@ public final class CheckText {
         CALLERS("What applications will notice:", CheckResult.CALLERS),
         SECURITY("Security:", SecurityNotes.PREFIX),
         DEPLOYMENT("What changes in the deployment:", CheckResult.DEPLOYMENT),
-        ROUTINE("Routine notes:", "");
+        ROUTINE("Routine notes:", ""),
+        NOT_COMPARED("What could not be compared:", CheckResult.NOT_COMPARED);
 
         private final String heading;
         private final String prefix;
@@ -30,11 +32,23 @@ public final class CheckText {
 
         static Group of(String note) {
             return Stream.of(values())
-                    .filter(one -> note.contains(one.prefix))
+                    .filter(one -> one != ROUTINE && note.contains(one.prefix))
                     .findFirst()
                     .orElse(ROUTINE);
         }
     }
+
+    /** Three lines of a wide terminal. */
+    private static final int MAX_NOTE = 350;
+
+    private static final String MORE = " ... (--verbose has the rest)";
+
+    private static final Pattern DETAILS =
+            Pattern.compile("public##(DEFAULT_GROUP@@)?|, last seen \\S+Z");
+
+    /** How Nacos and Java begin the text of an exception. */
+    private static final Pattern EXCEPTION =
+            Pattern.compile("(?s)[:(]? ?(caused: |([a-z]\\w*\\.)+\\w+(Exception|Error)\\b).*");
 
     private CheckText() {}
 
@@ -79,10 +93,7 @@ public final class CheckText {
                 (group, members) -> {
                     lines.add(group.heading);
                     for (String note : members) {
-                        // the further lines of a note are a list
-                        String text =
-                                "  - " + note.replace(group.prefix, "").replace("\n", "\n      * ");
-                        lines.addAll(text.lines().toList());
+                        lines.addAll(("  - " + note.replace(group.prefix, "")).lines().toList());
                     }
                 });
         return lines;
@@ -90,6 +101,21 @@ public final class CheckText {
 
     /** The notes that the terminal shows without {@code --verbose}. */
     public static List<String> withoutRoutine(List<String> notes) {
-        return notes.stream().filter(note -> Group.of(note) != Group.ROUTINE).toList();
+        return notes.stream()
+                .filter(note -> Group.of(note) != Group.ROUTINE)
+                .map(CheckText::shorten)
+                .toList();
+    }
+
+    private static String shorten(String note) {
+        String whole = DETAILS.matcher(note).replaceAll("");
+        String text = EXCEPTION.matcher(whole).replaceFirst("");
+        int room = MAX_NOTE + Group.of(note).prefix.length();
+        if (text.length() > room) {
+            text =
+                    text.substring(
+                            0, Math.max(text.lastIndexOf(' ', room - MORE.length()), room / 2));
+        }
+        return text.equals(whole) ? whole : text + MORE;
     }
 }

@@ -21,8 +21,10 @@ import java.util.stream.Collectors;
  * @param replaced how many were redeployed
  * @param missing the others, which have ended or are lost; from outside, both look the same
  * @param emptied the services that are left without instances
+ * @param started how many ephemeral instances are new, in any service
  */
-public record Departures(Baseline before, int replaced, Baseline missing, Set<String> emptied) {
+public record Departures(
+        Baseline before, int replaced, Baseline missing, Set<String> emptied, int started) {
 
     /**
      * Compares a baseline with what the nodes show now.
@@ -52,7 +54,11 @@ public record Departures(Baseline before, int replaced, Baseline missing, Set<St
         Set<String> emptied = new HashSet<>(byService(missing.all()).keySet());
         emptied.removeAll(byService(now.all()).keySet());
         return new Departures(
-                before, before.without(now).all().size() - missing.all().size(), missing, emptied);
+                before,
+                before.without(now).all().size() - missing.all().size(),
+                missing,
+                emptied,
+                now.without(before).ephemeral().size());
     }
 
     /** In each service, as many of the departed instances as it now has too few. */
@@ -108,6 +114,11 @@ public record Departures(Baseline before, int replaced, Baseline missing, Set<St
         Set<String> all = missing.all();
         if (all.isEmpty()) {
             return "";
+        }
+        // a deployment ends and starts instances at different times, so a baseline catches some
+        if (missing.persistent().isEmpty() && emptied.isEmpty() && all.size() <= started) {
+            return "none beyond what deployments explain: %d started, and %s ended"
+                    .formatted(started, Baseline.some(all));
         }
         return "%d %s not come back, and no other took %s place: %s"
                         .formatted(

@@ -2,7 +2,9 @@ package dev.catamaran.tool.upgrade.plan;
 
 import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.registry.records.InstanceRecord;
+import dev.catamaran.registry.records.ServiceEntry;
 import dev.catamaran.registry.records.ServiceKey;
+import dev.catamaran.registry.records.ServiceRecord;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -36,6 +38,19 @@ public record Inventory(
                 registered.stream(),
                 records.entries().values().stream()
                         .flatMap(entry -> entry.instances().values().stream()));
+    }
+
+    public List<ServiceRecord> services() {
+        return records.entries().values().stream().map(ServiceEntry::service).toList();
+    }
+
+    public List<String> emptyServices() {
+        Set<ServiceKey> used = instances().map(InstanceRecord::service).collect(Collectors.toSet());
+        return services().stream()
+                .map(ServiceRecord::key)
+                .filter(key -> !used.contains(key))
+                .map(ServiceKey::text)
+                .toList();
     }
 
     public Set<String> persistent() {

@@ -9,6 +9,7 @@ import dev.catamaran.tool.upgrade.Platform;
 import dev.catamaran.tool.upgrade.PlatformInspector;
 import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.callers.AccessLog;
+import dev.catamaran.tool.upgrade.callers.TrialNotes;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.plan.Step;
@@ -147,13 +148,17 @@ public final class CommandTranslator implements Platform {
     }
 
     /** The logs are read anew, because the check may lie days back. All nodes share the sample. */
-    private synchronized void sampleReads() throws InterruptedException {
+    private synchronized void sampleReads() throws IOException, InterruptedException {
         if (context.trial().needsSample()) {
             List<String> nodes = context.file().addresses();
             AccessLog log =
                     AccessLog.read(
                             nodes, control::accessLog, context.ticker()::nowMs, context.log());
             context.trial().select(log.calls());
+            if (!log.gaps().isEmpty()) {
+                String note = "the calls of scripts, which only an access log shows.";
+                TrialNotes.add(context.job(), List.of(TrialNotes.NOT_COMPARED + note), line -> {});
+            }
         }
     }
 

@@ -18,10 +18,15 @@ interface Terminal {
                                 + " [ -z \"$1\" ] || echo >&2; printf %s \"$line\"";
                 Process bash =
                         new ProcessBuilder("bash", "-c", script, prompt, echo ? "" : "-s").start();
-                byte[] line = bash.getInputStream().readAllBytes();
-                return bash.waitFor() == 0
-                        ? Optional.of(new String(line, StandardCharsets.ISO_8859_1))
-                        : Optional.empty();
+                ProgressTimer.asking();
+                try {
+                    byte[] line = bash.getInputStream().readAllBytes();
+                    return bash.waitFor() == 0
+                            ? Optional.of(new String(line, StandardCharsets.ISO_8859_1))
+                            : Optional.empty();
+                } finally {
+                    ProgressTimer.answered();
+                }
             };
 
     /** Empty if there is no terminal, or its input has ended. */

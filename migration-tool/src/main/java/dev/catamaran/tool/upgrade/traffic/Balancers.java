@@ -2,6 +2,7 @@ package dev.catamaran.tool.upgrade.traffic;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -15,8 +16,7 @@ record Balancers(List<String> words) {
             Pattern.compile("(?:\\S*/)?(" + PROXIES + ")(:| |$)");
 
     private static final String REMEDY =
-            " Take each server out of the load balancer with hooks; see"
-                    + " docs/runbooks/load-balancers.md.";
+            " Hooks can prevent that; see docs/runbooks/load-balancers.md.";
 
     private static final String UNPROTECTED =
             "Clients that use that proxy can reach a starting server, and their writes are not"
@@ -48,9 +48,8 @@ record Balancers(List<String> words) {
         for (String proxy : values("proxy")) {
             String effect =
                     proxy.endsWith("=")
-                            ? "The packet filter may mistake that proxy for a server, because the"
-                                    + " proxy has no user of its own, or because the proxy or Nacos"
-                                    + " runs in a container. "
+                            ? "The packet filter cannot tell it from a server, unless it has a user"
+                                    + " of its own and neither runs in a container. "
                                     + UNPROTECTED
                             : "The packet filter recognizes its connections by their user, and"
                                     + " treats them as clients'.";
@@ -73,13 +72,19 @@ record Balancers(List<String> words) {
         return notes;
     }
 
+    /** Whether the notes on this server warn of that proxy already. */
+    boolean warnsOf(String proxy) {
+        return values("proxy").contains(proxy + "=");
+    }
+
     /** The notes on the driver's machine, which runs processes with these command lines. */
-    static List<String> describeLocal(Stream<String> commands) {
+    static List<String> describeLocal(Stream<String> commands, Predicate<String> isKnown) {
         String note = "%s runs on the driver's machine, whose calls pass the packet filter. %s";
         return commands.map(PROXY_COMMAND::matcher)
                 .filter(Matcher::lookingAt)
                 .map(found -> found.group(1))
                 .distinct()
+                .filter(isKnown.negate())
                 .map(proxy -> note.formatted(proxy, UNPROTECTED))
                 .toList();
     }

@@ -272,7 +272,9 @@ public final class PacketFilter implements TrafficControl {
                 Balancers.describeLocal(
                         ProcessHandle.allProcesses()
                                 .filter(PacketFilter::sharesNetwork)
-                                .flatMap(process -> process.info().commandLine().stream())));
+                                .flatMap(process -> process.info().commandLine().stream()),
+                        proxy ->
+                                balancers.values().stream().anyMatch(seen -> seen.warnsOf(proxy))));
         notes.addAll(describeDelay(file, file.addresses().stream().anyMatch(this::canDelayWrites)));
         return notes.stream().distinct().toList();
     }

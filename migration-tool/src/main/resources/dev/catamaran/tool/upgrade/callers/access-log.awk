@@ -11,6 +11,7 @@ BEGIN {
     context = ENVIRON["CONTEXT"]
     addAll("tenant namespaceId namespace", namespaces)
     addAll("dataId group groupName tag serviceName clusters clusterName healthyOnly pageNo pageSize", readParameters)
+    addAll("ip port cluster nid id role appName hasIpCount serviceNameParam groupNameParam onlyStatus", readParameters)
     addAll("serviceName groupName clusterName", namingParameters)
     # The values of these select a handler or a behaviour, so each value has a ring of its own.
     addAll("search show beta export exportV2 import clone delType checkNamespaceIdExist withInstances", flags)
@@ -67,6 +68,8 @@ function reduceQuery(text,    pairs, count, i, at, name, namingWrite, byValue) {
     for (i = 1; i <= count && length(query) < 2000; i++) {
         at = index(pairs[i], "=")
         name = substr(pairs[i], 1, at - 1)
+        # Each client has a port of its own, so only the subscription itself is kept.
+        if (pairs[i] ~ /^udpPort=[1-9]/) { query = query "&udpPort=true"; form = form "&udpPort" }
         byValue = name in namespaces || name in flags || (namingWrite && name in namingFlags)
         if (!byValue && !(method == "GET" && name in readParameters) && !(namingWrite && name in namingParameters)) continue
         # A caller that joins its parameters wrongly puts its token into a value.

@@ -1,10 +1,13 @@
 package dev.catamaran.tool.upgrade.callers;
 
+
+import dev.catamaran.tool.live.nacos.replay.ReadRequest;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.catamaran.tool.release.GeneratedDifferences;
 import dev.catamaran.tool.upgrade.container.BusyBox;
+import dev.catamaran.tool.upgrade.plan.Client;
 import dev.catamaran.tool.upgrade.traffic.AccessLogScript;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,6 +17,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -158,7 +162,7 @@ class AccessLogTest {
     }
 
     @Test
-    void theSampleHasNoCallWithAnEffect() throws Exception {
+    void noCallWithAnEffectIsReplayed() throws Exception {
         AccessLog log =
                 read(
                         false,
@@ -172,8 +176,10 @@ class AccessLogTest {
 
         assertThat(log.calls()).hasSize(4);
         assertThat(ReadSample.of(log.calls()).reads())
-                .map(read -> read.request().toString())
-                .containsExactly("GET /v1/ns/instance/list?serviceName=s");
+                .map(ReadSample.Read::request)
+                .filteredOn(ReadRequest::canBeReplayed)
+                .map(ReadRequest::path)
+                .containsExactly("/v1/ns/instance/list");
     }
 
     @Test
@@ -262,7 +268,30 @@ class AccessLogTest {
         assertThat(AccessLog.read(List.of("a:1", "b:1"), node -> text, () -> 0, line -> {}).notes())
                 .singleElement()
                 .asString()
-                .contains("at a:1, b:1, ", "server.tomcat.basedir")
+                .contains("at every server, ", "server.tomcat.basedir")
                 .doesNotContain("accesslog.enabled");
+    }
+
+    @Test
+    void subscribersAreKnownByTheirSdkAndProvidersAreCountedOnce() throws Exception {
+        String list = "GET /nacos/v1/ns/instance/list?serviceName=a&udpPort=";
+        AccessLog log =
+                read(
+                        false,
+                        line(list + "30001", 200, " Nacos-C-Client:v1.0.21 -"),
+                        line(list + "30002", 200, " Nacos-C-Client:v1.0.21 -"),
+                        line(list + "0", 200, " Nacos-Go-Client:v1.1.4 -"),
+                        line("PUT /nacos/v1/ns/instance/beat", 200, " Nacos-C-Client:v1.0.21 -"));
+        Client sdk = Client.of("127.0.0.5", "Nacos-C-Client:v1.0.21", false);
+        Client listener = Client.of("127.0.0.7", "", false);
+
+        assertThat(log.calls()).hasSize(3);
+        assertThat(ReadSample.of(log.calls()).subscribers())
+                .containsExactly("Nacos-C-Client:v1.0.21");
+        assertThat(
+                        log.identify(
+                                List.of(sdk, Client.of("127.0.0.6", "", false), listener),
+                                Set.of("127.0.0.6")))
+                .containsExactly(sdk, listener);
     }
 }

@@ -6,6 +6,7 @@ import dev.catamaran.registry.records.InstanceKey;
 import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.registry.records.LegacyExtras;
 import dev.catamaran.registry.records.ServiceKey;
+import dev.catamaran.registry.records.ServiceRecord;
 import dev.catamaran.tool.upgrade.callers.LoggedCall;
 import dev.catamaran.tool.upgrade.callers.RouteCounters;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
@@ -34,9 +35,12 @@ class BehaviorImpactTest {
     private final List<LoggedCall> calls = new ArrayList<>();
     private final List<LoggedCall> counted = new ArrayList<>();
     private final List<InstanceRecord> instances = new ArrayList<>();
+    private final List<ServiceRecord> services = new ArrayList<>();
+    private final Set<String> metrics = new HashSet<>();
     private final List<Client> clients = new ArrayList<>();
     private final Set<String> accepted = new HashSet<>();
     private boolean missesCallers;
+    private boolean hasAdapter;
 
     @ParameterizedTest
     @CsvSource({
@@ -182,10 +186,10 @@ class BehaviorImpactTest {
         call("GET /v1/ns/instance/list", 200, JAVA);
 
         assertThat(shown("2.2.3", "2.5.2"))
-                .contains("cannot tell", "/index.html")
+                .contains("Not compared", "/index.html")
                 .doesNotContain("/instance/list");
         call("GET /v3/client/ns/instance/list", 200, "curl/8");
-        assertThat(shown("3.2.2", "3.3.0")).contains("cannot tell", "/v3/client/ns/instance/list");
+        assertThat(shown("3.2.2", "3.3.0")).contains("Not compared", "/v3/client/ns/instance/list");
     }
 
     @Test
@@ -193,10 +197,10 @@ class BehaviorImpactTest {
         missesCallers = true;
         assertThat(shown("1.4.3", "2.5.2"))
                 .contains(
-                        "cannot see",
-                        "stays offline",
-                        "field valid",
-                        "routes are no longer served");
+                        "Not compared",
+                        "offline-flag-kept",
+                        "list-field-gone",
+                        "removed HTTP routes");
 
         String counter =
                 "http_server_requests_seconds_count{exception=\"None\",method=\"%s\",status=\"200\",uri=\"%s\",}"
@@ -209,8 +213,71 @@ class BehaviorImpactTest {
                                 + counter.formatted("PUT", "/v1/ns/distro/checksum")));
         assertThat(findings("1.4.3", "2.5.2")).isEmpty();
         assertThat(shown("1.4.3", "2.5.2"))
-                .contains("POST /v1/ns/service is called", "distro/server")
-                .doesNotContain("/v1/auth/users", "checksum");
+                .as("Catamaran calls some of these routes itself")
+                .contains("distro/server")
+                .doesNotContain("POST /v1/ns/service", "/v1/auth/users", "checksum");
+    }
+
+    @Test
+    void aThresholdThatTheTargetAppliesDifferentlyBlocksAndNamesItsService() {
+        services.add(ServiceRecord.of(ServiceKey.of("", "G", "orders"), 0.3f, Map.of()));
+        assertThat(findings("1.4.3", "2.5.2")).isEmpty();
+
+        services.add(ServiceRecord.of(ServiceKey.of("", "G", "billing"), -1, Map.of()));
+        assertThat(findings("2.2.3", "2.5.2")).isEmpty();
+        assertThat(assess("1.4.3", "2.5.2", "3.2.2").findings())
+                .singleElement()
+                .extracting(Finding::text)
+                .asString()
+                .contains(
+                        "billing (protection threshold -1.0)", "1 of 1 listed instances as healthy")
+                .doesNotContain("orders");
+    }
+
+    @Test
+    void onlyConfigsWhoseContentTypeChangesAreNamed() {
+        call("GET /v1/cs/configs?dataId=a.yaml&servedAs=text/plain", 200, "okhttp/4");
+        assertThat(shown("1.4.3", "2.5.2")).isEmpty();
+
+        call("GET /v1/cs/configs?dataId=b.json&servedAs=application/json", 200, "Java/1.8.0");
+        assertThat(shown("1.4.3", "2.5.2")).contains("b.json", "gzip").doesNotContain("a.yaml");
+    }
+
+    @Test
+    void subscribersAreToldThatUdpPushesEnd() {
+        hasAdapter = true;
+        call("GET /v1/ns/instance/list?serviceName=a", 200, JAVA);
+        assertThat(shown("2.5.2", "3.2.2")).doesNotContain("UDP");
+
+        call("GET /v1/ns/instance/list?serviceName=a&udpPort=true", 200, "Nacos-C-Client:v1.0.21");
+        assertThat(shown("1.4.3", "2.5.2")).doesNotContain("UDP");
+        assertThat(shown("2.5.2", "3.2.2")).contains("UDP", "Nacos-C-Client 1.0.21", "10.0.0.5");
+    }
+
+    @Test
+    void anExposedMetricThatIsRenamedIsNamedOnce() {
+        metrics.add("nacos_monitor{module=naming,name=serviceCount}");
+        assertThat(shown("1.4.3", "2.5.2")).isEmpty();
+
+        metrics.add("nacos_monitor{module=naming,name=mysqlhealthCheck}");
+        assertThat(shown("1.4.3", "2.5.2", "3.2.2"))
+                .containsOnlyOnce("mysqlhealthCheck")
+                .contains("now name=mysqlHealthCheck");
+    }
+
+    @Test
+    void findingsOfSeveralRoutesOfferOneTimeAndNoSdkIsToldToChangeItsCall() {
+        call("GET /v1/ns/operator/metrics", 200, JAVA);
+        call("GET /v1/ns/instance/list", 200, JAVA);
+        Optional<Instant> later = Optional.of(SEEN.plusSeconds(9));
+        calls.add(new LoggedCall("GET", "/v1/ns/service/list", Map.of(), 200, "b", JAVA, later, 1));
+
+        String text = String.join("\n", CheckText.findings(assess("2.5.2", "3.2.2").findings()));
+
+        assertThat(text)
+                .containsOnlyOnce("legacy-adapter")
+                .contains("calls-until=" + later.orElseThrow())
+                .doesNotContain("calls-until=" + SEEN, "TCP check");
     }
 
     private CheckResult assess(String from, String... targets) {
@@ -221,10 +288,12 @@ class BehaviorImpactTest {
                         List.of(),
                         false,
                         instances,
+                        services,
                         clients,
+                        metrics,
                         counted,
                         missesCallers,
-                        false);
+                        hasAdapter);
         return CallerImpact.assess(List.of(from), List.of(targets), usage, accepted);
     }
 

@@ -270,6 +270,8 @@ class CallerImpactTest {
                                 List.of(),
                                 List.of(),
                                 List.of(),
+                                Set.of(),
+                                List.of(),
                                 false,
                                 hasAdapter),
                         accepted);

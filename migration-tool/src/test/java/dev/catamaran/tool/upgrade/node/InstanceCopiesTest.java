@@ -106,6 +106,6 @@ class InstanceCopiesTest {
     void aTrialThatTakesNoInstanceProvesNothing() throws Exception {
         refuses = parameters -> true;
 
-        assertThat(compare()).startsWith("No instance was compared");
+        assertThat(compare()).startsWith("Not compared: the instances");
     }
 }

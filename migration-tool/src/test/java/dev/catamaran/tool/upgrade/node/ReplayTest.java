@@ -14,12 +14,14 @@ import dev.catamaran.tool.live.nacos.ServerKind;
 import dev.catamaran.tool.live.nacos.replay.ReadRequest;
 import dev.catamaran.tool.model.config.ConfigKey;
 import dev.catamaran.tool.upgrade.callers.ReadSample;
+import dev.catamaran.tool.upgrade.node.ChannelComparison.Side;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -43,12 +45,14 @@ class ReplayTest {
         volatile boolean takesAnyTenant = true;
         volatile String lastModified = "1";
         volatile String services = "{}";
+        volatile String servicesType = "application/json";
 
         Server() throws IOException {
             http.createContext("/v1/cs/configs", this::serve);
             http.createContext(
                     "/v1/ns/service/list",
                     exchange -> {
+                        exchange.getResponseHeaders().add("Content-Type", servicesType);
                         exchange.sendResponseHeaders(200, 0);
                         exchange.getResponseBody().write(services.getBytes(UTF_8));
                         exchange.close();
@@ -159,7 +163,7 @@ class ReplayTest {
         ReadSample sample = new ReadSample(List.of(new ReadSample.Read(logged, "")));
 
         assertThat(compare(new Replay(running.client, sample, List.of(), new VirtualTime()), true))
-                .contains("GET /v1/ns/service/list=[a[].x, size]")
+                .contains("GET /v1/ns/service/list", "field a[].x", "field size")
                 .doesNotContain("no difference");
     }
 
@@ -169,5 +173,63 @@ class ReplayTest {
                 new Replay(running.client, new ReadSample(List.of()), List.of(), new VirtualTime());
 
         assertThat(compare(replay, true)).contains("no reads").doesNotContain("no difference");
+    }
+
+    private Replay replayOf(String... paths) throws IOException {
+        List<ReadSample.Read> reads =
+                Stream.of(paths)
+                        .map(path -> new ReadSample.Read(new ReadRequest(path, Map.of()), ""))
+                        .toList();
+        return new Replay(running.client, new ReadSample(reads), List.of(), new VirtualTime());
+    }
+
+    @Test
+    void aChangedHeaderARenamedFieldAndASkippedRouteAreNamed() throws Exception {
+        running.services = "{\"someIPs\":1}";
+        trial.services = "{\"someIps\":1}";
+        trial.servicesType = "text/html";
+
+        assertThat(compare(replayOf("/v1/ns/service/list", "/v1/cs/capacity"), true))
+                .contains(
+                        "changes the header Content-Type to text/html",
+                        "someIPs (now someIps)",
+                        "Not compared: the logged calls of GET /v1/cs/capacity.");
+    }
+
+    @Test
+    void aRouteThatNoTableKnowsMustBeServedToo() throws Exception {
+        running.http.createContext(
+                "/plugin",
+                exchange -> {
+                    exchange.sendResponseHeaders(200, -1);
+                    exchange.close();
+                });
+
+        assertThatThrownBy(() -> compare(replayOf("/plugin"), true))
+                .hasMessageContaining("GET /plugin gets 404 instead of 200");
+    }
+
+    @Test
+    void anotherIdOfTheDefaultNamespaceIsRefused() throws Exception {
+        for (Server server : List.of(running, trial)) {
+            String id = server.equals(running) ? "PUBLIC" : "";
+            server.http.createContext(
+                    "/v1/console/namespaces",
+                    exchange -> {
+                        exchange.sendResponseHeaders(200, 0);
+                        exchange.getResponseBody()
+                                .write(
+                                        "{\"data\":[{\"namespace\":\"%s\",\"type\":0}]}"
+                                                .formatted(id)
+                                                .getBytes(UTF_8));
+                        exchange.close();
+                    });
+        }
+        Side from = new Side(running.client, ServerKind.ANY_WITH_V1);
+        Side to = new Side(trial.client, ServerKind.ANY_WITH_V1);
+
+        TrialComparison.requireDefaultNamespace(from, from);
+        assertThatThrownBy(() -> TrialComparison.requireDefaultNamespace(from, to))
+                .hasMessageContainingAll("'PUBLIC'", "DBA");
     }
 }

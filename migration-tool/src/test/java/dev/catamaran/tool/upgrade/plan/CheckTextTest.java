@@ -32,16 +32,17 @@ class CheckTextTest {
                 List.of(
                         "a flag is dropped",
                         "Deployment: a new volume",
-                        "Callers: these change:\none\ntwo");
+                        "Not compared: scripts",
+                        "Callers: these change");
 
         assertThat(CheckText.notes(CheckText.withoutRoutine(notes)))
                 .containsExactly(
                         "What applications will notice:",
-                        "  - these change:",
-                        "      * one",
-                        "      * two",
+                        "  - these change",
                         "What changes in the deployment:",
-                        "  - a new volume");
+                        "  - a new volume",
+                        "What could not be compared:",
+                        "  - scripts");
     }
 
     @Test
@@ -68,5 +69,21 @@ class CheckTextTest {
                 .containsOnlyOnce("free 1 GB")
                 .containsSubsequence(
                         "embedded-derby at c", "Do: ", "disk at a", "disk at c", "Do: free");
+    }
+
+    @Test
+    void onlyVerboseShowsMoreThanThreeLinesOrAnException() {
+        List<String> shown =
+                CheckText.withoutRoutine(
+                        List.of(
+                                "Callers: " + "a long note ".repeat(100),
+                                "Security: GET /v1/x answered 500: caused: Cannot invoke a()",
+                                "Not compared: clients: java.net.SocketException: reset"));
+
+        assertThat(CheckText.notes(shown))
+                .allSatisfy(line -> assertThat(line).hasSizeLessThanOrEqualTo(3 * 120))
+                .noneMatch(line -> line.contains("invoke") || line.contains("Exception"))
+                .filteredOn(line -> line.contains("--verbose"))
+                .hasSize(3);
     }
 }

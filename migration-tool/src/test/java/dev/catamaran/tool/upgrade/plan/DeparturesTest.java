@@ -71,4 +71,18 @@ class DeparturesTest {
 
         assertThat(departures.describeEmptied()).contains("G@@a", "G@@g").doesNotContain("G@@h");
     }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({
+        "deployments under way,      a1 a2 b1, a1 b1 b2, none beyond",
+        "nothing has started,        a1 a2 b1, a1 b1,    1 instance has not come back",
+        "more ended than started,    a1 a2 a3 b1, a1 b1 b2, 2 instances have not come back",
+        "a service has no instances, a1 b1,    b1 b2,    1 instance has not come back"
+    })
+    void theSummaryDoesNotCallADeploymentALoss(
+            String name, String before, String now, String text) {
+        assertThat(between(before, before, now).describeMissing())
+                .startsWith(text)
+                .contains("G@@a");
+    }
 }

@@ -13,8 +13,8 @@ class BalancersTest {
         assertThat(seen.proxyUsers()).containsExactly("33");
         assertThat(seen.describe("a:8848"))
                 .satisfiesExactly(
-                        note -> assertThat(note).contains("haproxy", "hooks"),
-                        note -> assertThat(note).contains("nginx").doesNotContain("hooks"));
+                        note -> assertThat(note).contains("haproxy", "Hooks"),
+                        note -> assertThat(note).contains("nginx").doesNotContain("Hooks"));
     }
 
     @Test
@@ -32,7 +32,9 @@ class BalancersTest {
                                         "nginx: worker process",
                                         "/usr/sbin/nginx -g daemon",
                                         "vi /etc/haproxy",
-                                        "envoy-exporter")))
+                                        "envoy-exporter",
+                                        "haproxy -f a.cfg"),
+                                new Balancers(List.of("proxy=haproxy="))::warnsOf))
                 .singleElement()
                 .asString()
                 .startsWith("nginx");

@@ -26,6 +26,15 @@ public record JsonFields(Map<String, JsonNodeType> types) {
         }
     }
 
+    /** The field with its new name, if the other answer has it in another case. */
+    public String describeIn(JsonFields other, String path) {
+        return other.types.keySet().stream()
+                .filter(name -> name.equalsIgnoreCase(path) && !name.equals(path))
+                .findFirst()
+                .map(name -> path + " (now " + name + ")")
+                .orElse(path);
+    }
+
     /**
      * The fields that the other answer lacks or gives another type. The fields of a list's items
      * count only if both lists have items, and a null says nothing about a type.

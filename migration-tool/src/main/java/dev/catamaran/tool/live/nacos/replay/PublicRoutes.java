@@ -58,6 +58,19 @@ public final class PublicRoutes {
         return route.matches("GET /v[12]/console/(health/\\w+|server/state)");
     }
 
+    public static boolean isMetrics(String route) {
+        return route.equals("GET /actuator/prometheus");
+    }
+
+    /**
+     * Whether the driver or another verb may have called the route, as a server's counter has it.
+     */
+    public static boolean isCalledByCatamaran(String route) {
+        return route.matches(
+                ".* (/v3/.*|/v[12]/(cs|core|console|auth)/.*"
+                    + "|/v[12]/ns/(instance|service|cluster|catalog|client|raft|upgrade|health/instance|operator(?!/(distro|push)))(/.*)?)");
+    }
+
     /** The call that adds a permission; the console offers only whole namespaces. */
     public static String grant(String role, String resource, String action) {
         return "POST /v1/auth/permissions with role=%s&resource=%s&action=%s"

@@ -1,5 +1,7 @@
 package dev.catamaran.tool.live.nacos.replay;
 
+import dev.catamaran.registry.records.InstanceKey;
+import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.tool.live.nacos.ServerCall;
 import dev.catamaran.tool.live.nacos.ServerReply;
 import dev.catamaran.tool.model.config.ConfigKey;
@@ -9,6 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
@@ -18,29 +21,20 @@ public record ReadRequest(String path, Map<String, String> parameters) {
     private static final String CONFIG_V2 = "/v2/cs/config";
     private static final String CONFIG_V3 = "/v3/client/cs/config";
 
-    /**
-     * Routes without effects, whose status does not depend on the registered instances, since a
-     * trial server lacks those. Other GET routes of Nacos move connections or rewrite caches.
-     */
-    private static final Pattern REPLAYABLE =
-            Pattern.compile(
-                    """
-                    /v1/cs/(configs|history) | /v2/cs/(config|history/list) | /v3/client/cs/config
-                    | /v3/admin/cs/config/list
-                    | /(v1|v2|v3/client)/ns/instance/list | /(v1|v2|v3/admin)/ns/service/list
-                    | /v1/ns/(catalog/services|operator/servers) | /v[12]/ns/operator/(metrics|switches)
-                    | /v1/console/(namespaces|server/state) | /v[12]/console/health/(liveness|readiness)
-                    | /(v2/console|v3/admin/core)/namespace/list | /v3/admin/core/state(/liveness|/readiness)?
-                    | /v1/core/cluster/nodes | /(v2|v3/admin)/core/cluster/node/list
-                    """,
-                    Pattern.COMMENTS);
+    /** The user agent of a caller that also subscribes to pushes. It is not sent. */
+    public static final String SUBSCRIBER = "udpPort";
 
-    /** Others can have effects: {@code udpPort} subscribes, and {@code export} packs an archive. */
-    private static final Set<String> HARMLESS_PARAMETERS =
-            Set.of(
-                    ("tenant namespaceId namespace dataId group groupName tag serviceName clusters"
-                                    + " clusterName healthyOnly search show pageNo pageSize")
-                            .split(" ", -1));
+    /** Stands for a slash at the end of the path. */
+    private static final String SLASH = "trailingSlash";
+
+    /**
+     * Some GET routes of Nacos and its plugins move connections, create rows, renew instances or
+     * pack archives. Of the actuator, the others show secrets or are compared as metrics.
+     */
+    private static final Pattern HAS_EFFECT =
+            Pattern.compile(
+                    "(?i)reload|refresh|dump|capacity|derby|export|download|beat|log(in|out)|callback"
+                        + "|change|sync|start|stop|shutdown|delete|remove|clea[nr]|reset|/actuator/(?!health$|info$)");
 
     /** The read of a config by a script or an SDK of 1.x, for which the server decrypts it. */
     public static ReadRequest of(ConfigKey key) {
@@ -50,16 +44,47 @@ public record ReadRequest(String path, Map<String, String> parameters) {
     }
 
     public boolean canBeReplayed() {
-        return REPLAYABLE.matcher(path).matches()
-                && HARMLESS_PARAMETERS.containsAll(parameters.keySet())
-                // the details of one namespace exist only in a store that has it
-                && (!parameters.containsKey("show") || config().isPresent());
+        return !HAS_EFFECT.matcher(route()).find();
+    }
+
+    /** The service that it reads, as the caller spelled it. */
+    public Optional<ServiceKey> service() {
+        return Optional.ofNullable(parameters.get("serviceName"))
+                .map(
+                        name ->
+                                ServiceKey.of(
+                                        parameters.getOrDefault("namespaceId", ""),
+                                        parameters.getOrDefault("groupName", ""),
+                                        name));
+    }
+
+    /** Whether its status depends on a service, client or row that a trial server may lack. */
+    public boolean namesRecord() {
+        return config().isEmpty()
+                && !path.endsWith("/instance/list")
+                && (Stream.of("serviceName", "ip", "nid", "id", "show")
+                                .anyMatch(parameters::containsKey)
+                        || (!path.endsWith("/list")
+                                && !parameters.containsKey("search")
+                                && Stream.of("dataId", "namespaceId")
+                                        .anyMatch(parameters::containsKey)));
+    }
+
+    /** The same read of a config by a client of the v3 API. */
+    public static ReadRequest ofV3(ConfigKey key) {
+        return new ReadRequest(
+                CONFIG_V3,
+                Map.of(
+                        "namespaceId", key.namespace(),
+                        "groupName", key.group(),
+                        "dataId", key.dataId()));
     }
 
     /** The config whose content it asks for, with the namespace as spelled. */
     public Optional<ConfigKey> config() {
         if (!Set.of(CONFIG_V1, CONFIG_V2, CONFIG_V3).contains(path)
-                || parameters.containsKey("search")) {
+                || parameters.containsKey("search")
+                || parameters.containsKey("beta")) {
             return Optional.empty();
         }
         return Optional.of(
@@ -78,6 +103,16 @@ public record ReadRequest(String path, Map<String, String> parameters) {
         return new ReadRequest(path, changed);
     }
 
+    /** The same read, for another instance if it names one. */
+    public ReadRequest forInstance(InstanceKey instance) {
+        Map<String, String> changed = new TreeMap<>(parameters);
+        changed.replace("ip", instance.ip());
+        changed.replace("port", Integer.toString(instance.port()));
+        changed.replace("cluster", instance.cluster());
+        changed.replace("clusterName", instance.cluster());
+        return new ReadRequest(path, changed);
+    }
+
     private String groupParameter() {
         return path.equals(CONFIG_V3) ? "groupName" : "group";
     }
@@ -87,7 +122,8 @@ public record ReadRequest(String path, Map<String, String> parameters) {
         Map<String, String> sent = new TreeMap<>(parameters);
         sent.replace("pageNo", "1");
         sent.replace("pageSize", "1");
-        return ServerCall.replayed(path, sent);
+        sent.remove(SUBSCRIBER);
+        return ServerCall.replayed(path + (sent.remove(SLASH) == null ? "" : "/"), sent);
     }
 
     /** The config's content in a reply; empty if it has none. */

@@ -1,4 +1,4 @@
-/** The reads of Nacos that may be sent again, and what is compared of their answers. */
+/** The questions that two releases of Nacos are asked, and what is compared of their answers. */
 @NullMarked
 package dev.catamaran.tool.live.nacos.replay;
 

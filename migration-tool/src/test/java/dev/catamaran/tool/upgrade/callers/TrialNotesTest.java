@@ -1,0 +1,24 @@
+package dev.catamaran.tool.upgrade.callers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class TrialNotesTest {
+    @Test
+    void aNoteOfSeveralTrialsIsPrintedAndKeptOnce(@TempDir Path job) throws IOException {
+        List<String> lines = List.of("Replayed 3 reads.", TrialNotes.NOT_COMPARED + "the metrics.");
+        List<String> logged = new ArrayList<>();
+
+        TrialNotes.add(job, lines, logged::add);
+        TrialNotes.add(job, lines, logged::add);
+
+        assertThat(logged).containsExactly(lines.get(0), lines.get(1), lines.get(0));
+        assertThat(TrialNotes.read(job)).containsExactly(lines.get(1));
+    }
+}
