@@ -63,6 +63,7 @@ abstract class ClusterRun {
 
     final SoftAssertions softly = new SoftAssertions();
     final Background background = new Background();
+    final RunResult result = new RunResult();
     final Scenario row;
     final Path folder;
     final DriverCli driver;
@@ -80,6 +81,7 @@ abstract class ClusterRun {
     private boolean hasGrpc;
     private boolean probedInJraft;
     private boolean hasRecordings;
+    private boolean isJudged;
 
     /** Starts nothing. It aborts the test if a supply is missing, and so do the subclasses. */
     ClusterRun(Scenario row) throws IOException {
@@ -174,6 +176,7 @@ abstract class ClusterRun {
 
     /** Runs the steps under the workload, judges the run, and saves a summary however it ends. */
     void play(Recorder.Call steps) throws IOException {
+        isJudged = true;
         measure(
                 () -> {
                     attempt(steps);
@@ -359,6 +362,7 @@ abstract class ClusterRun {
                                 command.toArray(String[]::new))
                         .text();
         long tookMs = System.currentTimeMillis() - from;
+        result.measured(from, from + tookMs);
         softly.assertThat(probedInJraft).as("probed in JRAFT").isEqualTo(row.isStaged());
         softly.assertThat(output.contains("undoing")).as("a step was undone").isFalse();
         if (kills || (row.pausedBy().isPresent() && !row.direction().equals("rollback"))) {
@@ -461,6 +465,7 @@ abstract class ClusterRun {
         }
         long from = System.currentTimeMillis();
         driver.expect(0, "upgrade", "restart", FILE, "--yes");
+        result.measured(from, System.currentTimeMillis());
         for (String server : servers()) {
             String headers = curl(server, "/nacos/", "-I");
             note(
@@ -830,6 +835,19 @@ abstract class ClusterRun {
         Files.write(folder.resolve("summary.txt"), summary);
         Files.write(folder.resolve("failed-calls.txt"), figures().failedCalls());
         log(String.join("\n", summary) + "\n");
+        // servers that never started say nothing about Catamaran
+        if (arguments != null) {
+            String verdict =
+                    !softly.errorsCollected().isEmpty()
+                            ? "failed"
+                            : isJudged ? "passed" : "control";
+            boolean onlyC1 =
+                    String.valueOf(System.getenv("CATAMARAN_IT_JAVA_OPTIONS"))
+                            .contains("TieredStopAtLevel=1");
+            RunResult.save(
+                    Supplies.root().resolve("docs/results.csv"),
+                    result.line(row.id(), RunResult.commit(), verdict, onlyC1, figures()));
+        }
         softly.assertAll();
     }
 

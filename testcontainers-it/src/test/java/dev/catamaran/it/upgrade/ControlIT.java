@@ -98,12 +98,20 @@ class ControlIT {
                         "stock nginx=" + nginx));
     }
 
+    /** The control of the row {@code hosts-stock}. */
+    @Test
+    void aPlainRollFromNacos1() throws IOException {
+        rollByHand(hosts("plain-stock", "staged", "1.4.3", "2.5.2", "stock http-only"));
+    }
+
     private static void rollByHand(HostsSetup run) throws IOException {
         String target = run.row.to();
         run.measure(
                 () -> {
                     run.addGrpcApplications();
-                    run.addEdits();
+                    if (run.row.isRolling()) {
+                        run.addEdits();
+                    }
                     applySchema(run);
                     long from = System.currentTimeMillis();
                     for (int host : Hosts.NUMBERS) {
@@ -111,6 +119,7 @@ class ControlIT {
                         new Recorder().idle(Duration.ofSeconds(30));
                     }
                     run.noteRestarts(from);
+                    run.result.measured(from, System.currentTimeMillis());
                     // the target may refuse the old token, and the audit would find nothing
                     run.request(Workload.LOG_IN);
                     run.audit();

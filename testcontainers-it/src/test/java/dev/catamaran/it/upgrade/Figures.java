@@ -81,7 +81,7 @@ record Figures(List<Observation> observations, int steadyInstances) {
         return instanceSecondsMissing(Kind.CONSUMER_SAMPLE);
     }
 
-    private double instanceSecondsMissing(Kind samples) {
+    double instanceSecondsMissing(Kind samples) {
         return failed(samples).stream()
                         .mapToLong(one -> (one.to() - one.from()) * one.problems().size())
                         .sum()

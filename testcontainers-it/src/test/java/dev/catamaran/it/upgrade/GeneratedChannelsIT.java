@@ -1,7 +1,5 @@
 package dev.catamaran.it.upgrade;
 
-
-import dev.catamaran.tool.live.Parallel;
 import static dev.catamaran.it.upgrade.GeneratedCallsIT.RELEASES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -14,6 +12,7 @@ import dev.catamaran.registry.records.Selector;
 import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.registry.records.ServiceRecord;
 import dev.catamaran.tool.live.Credentials;
+import dev.catamaran.tool.live.Parallel;
 import dev.catamaran.tool.live.ServerAddress;
 import dev.catamaran.tool.live.nacos.LiveServer;
 import dev.catamaran.tool.live.nacos.ServerApi;
@@ -82,11 +81,13 @@ class GeneratedChannelsIT {
                 .containsExactlyElementsOf(table);
     }
 
-    private static Map<String, String> measure(String release) throws IOException, InterruptedException {
+    private static Map<String, String> measure(String release)
+            throws IOException, InterruptedException {
         try (ServerCluster nacos = start(release);
                 LiveServer server =
                         new LiveServer(
-                                new ServerAddress("http://" + nacos.node(0).api().address(), "/nacos"),
+                                new ServerAddress(
+                                        "http://" + nacos.node(0).api().address(), "/nacos"),
                                 Credentials.NONE)) {
             return measure(server, release);
         }

@@ -70,6 +70,7 @@ final class OfflineScenario {
             run.assertServersReturn();
             new Recorder().idle(Duration.ofSeconds(20));
             noteOutage("a plain stop and start", from);
+            run.result.plainOutage(run.figures().since(from).longestWriteOutageSeconds());
         }
         if (row.direction().equals("rollback")) {
             rollBack("ROLLBACK");

@@ -29,7 +29,7 @@ public record Scenario(
     static final String SELECTION = "catamaran.it.scenarios";
 
     private static final String COMMON_OPTIONS =
-            "stock|heavy|http-only|no-miss|paused-job|paused-by-0.[34].0|killed-in-0.[45].0|lost-journal|secure|small|no-filter|default-settle|check|hooks|kill|failing|via=.+";
+            "stock|heavy|http-only|no-miss|paused-job|paused-by-0.[34].0|killed-in-0.[45].0|lost-journal|secure|small|no-filter|default-settle|check|doctor|hooks|kill|failing|via=.+";
     private static final String HOST_OPTIONS =
             "aged|hardened|old-bash|old-file|faults|aftermath|same-database|new-secrets|interrupted|restart|(servers|logins|start|storage|timezone|filter|earlier|nginx|access)=.+";
 

@@ -62,6 +62,9 @@ class ScenarioIT {
                     if (row.has(LostJournal.OPTION)) {
                         new LostJournal(run).finish();
                     }
+                    if (row.has("doctor")) {
+                        run.driver.expect(0, "doctor", "--members", run.servers().get(0));
+                    }
                     run.afterUpgrade();
                 });
     }
@@ -87,7 +90,13 @@ class ScenarioIT {
             Files.writeString(run.driver.folder().resolve(FILE), HOOKS, APPEND);
         }
         if (row.has("check")) {
-            run.driver.expect(0, "upgrade", "check", FILE);
+            String output = run.driver.expect(0, "upgrade", "check", FILE).text();
+            // the lines of progress begin with a time
+            int words = output.replaceAll("(?m)^\\d\\d:.*", "").strip().split("\\s+", -1).length;
+            run.note("the check printed %d words".formatted(words));
+            if (row.has("stock")) {
+                run.softly.assertThat(words).as("the words of the check").isLessThan(400);
+            }
         }
         run.beforeUpgrade();
     }

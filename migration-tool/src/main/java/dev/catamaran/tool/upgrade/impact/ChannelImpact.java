@@ -75,7 +75,9 @@ record ChannelImpact(GeneratedDifferences known, Usage usage) {
                                 usage.clients().stream().filter(client -> !client.grpc()))
                         .filter(
                                 client ->
-                                        known.change("push", Pushes.udp(client.sdk())).filter(change -> change.after().equals("no")).isPresent())
+                                        known.change("push", Pushes.udp(client.sdk()))
+                                                .filter(change -> change.after().equals("no"))
+                                                .isPresent())
                         .toList();
         return subscribers.isEmpty() || !servesHttp
                 ? CheckResult.NOTHING

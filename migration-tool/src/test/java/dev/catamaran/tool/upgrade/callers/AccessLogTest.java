@@ -1,10 +1,9 @@
 package dev.catamaran.tool.upgrade.callers;
 
-
-import dev.catamaran.tool.live.nacos.replay.ReadRequest;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.catamaran.tool.live.nacos.replay.ReadRequest;
 import dev.catamaran.tool.release.GeneratedDifferences;
 import dev.catamaran.tool.upgrade.container.BusyBox;
 import dev.catamaran.tool.upgrade.plan.Client;
