@@ -1,5 +1,8 @@
 package dev.catamaran.tool.explain;
 
+import java.util.LinkedHashMap;
+import java.util.Map;
+import dev.catamaran.tool.live.nacos.ServerKind;
 import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.tool.explain.logs.LogReader;
 import dev.catamaran.tool.explain.logs.UnreadLog;
@@ -130,7 +133,7 @@ public final class Explain {
         List<Vitals> vitals = new ArrayList<>();
         List<Finding> more = new ArrayList<>(NameRules.findings(live, NameRules::lookUp));
         try (VitalsReader reader = new VitalsReader(access)) {
-            List<URI> real = new ArrayList<>();
+            Map<URI, ServerKind> real = new LinkedHashMap<>();
             List<URI> ours = new ArrayList<>();
             for (LiveNode node : live) {
                 URI base = URI.create(scheme + "://" + node.address());
@@ -158,7 +161,7 @@ public final class Explain {
                     ours.add(base);
                 } else {
                     vitals.add(reader.look(base, version, roles));
-                    real.add(base);
+                    real.put(base, VitalsReader.kind(version));
                     if (!access.token().isEmpty() && reader.admits(base)) {
                         admitting.add(node.address());
                     }

@@ -1,5 +1,7 @@
 package dev.catamaran.tool.explain;
 
+import dev.catamaran.judgement.MemberVersion;
+import dev.catamaran.tool.live.nacos.ServerKind;
 import dev.catamaran.tool.explain.LiveNode.Deployment;
 import dev.catamaran.tool.explain.LiveNode.Foretold;
 import dev.catamaran.tool.explain.LiveNode.Moved;
@@ -29,7 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import tools.jackson.databind.JsonNode;
 
-/** Asks the servers of a running cluster, ours and real ones up to 2.5, without changing any. */
+/** Asks the servers of a running cluster, members and Nacos servers, without changing any. */
 final class LiveReader {
 
     private static final int MAX_NODES = 64;
@@ -264,8 +266,16 @@ final class LiveReader {
 
     private LiveNode real(URI base) throws IOException {
         ClusterApi cluster = new ClusterApi(call -> ask.get(base, call));
-        ServerApi server = new ServerApi(cluster.transport());
         Optional<List<Node>> nodes = cluster.nodes();
+        if (nodes.isEmpty() || nodes.get().stream().anyMatch(LiveReader::runs3x)) {
+            ClusterApi v3 = new ClusterApi(cluster.transport(), ServerKind.ANY_WITH_V3);
+            Optional<List<Node>> listed = v3.nodes();
+            if (listed.isPresent()) {
+                cluster = v3;
+                nodes = listed;
+            }
+        }
+        ServerApi server = new ServerApi(cluster.transport(), cluster.kind());
         List<Member> members = new ArrayList<>();
         Map<String, Group> groups = new LinkedHashMap<>();
         Optional<String> version = Optional.empty();
@@ -298,6 +308,10 @@ final class LiveReader {
                 server.upgrade(),
                 Optional.empty(),
                 new Deployment(state.standalone(), storage(state, groups), List.of()));
+    }
+
+    private static boolean runs3x(Node node) {
+        return node.version().flatMap(MemberVersion::parse).filter(one -> one.major() >= 3).isPresent();
     }
 
     private static Storage storage(ServerApi.State state, Map<String, Group> groups) {

@@ -188,7 +188,7 @@ final class LiveRules {
                 List.of(
                         "check the port (8848), and name a context path other than /nacos in the"
                             + " address: http://HOST:8848/PATH; a proxy in between must pass both",
-                        "Nacos 3.x has these calls switched off by default, and is not examined"));
+                        "Nacos 3.x answers only an administrator, so pass credentials"));
     }
 
     private Optional<Finding> modesSplit() {

@@ -34,7 +34,7 @@ record SecurityRules(Map<String, SecurityState> states) {
         return new SecurityRules(states);
     }
 
-    /** Gives its release to a server of 3.x, which answers none of the other rules' calls. */
+    /** Gives its release to a server of 3.x, which has refused the other rules' calls. */
     LiveNode identify(LiveNode node) {
         SecurityState state = states.get(node.address());
         return state == null || !node.tellsNothing()
@@ -88,9 +88,9 @@ record SecurityRules(Map<String, SecurityState> states) {
                 node.address(),
                 "now",
                 "this server was examined only for security holes",
-                "Nacos 3.x lacks the calls that the other checks use",
+                "Nacos 3.x shows its cluster only to an administrator",
                 List.of(),
-                List.of("see the cluster's state in the console"));
+                List.of("pass an administrator's credentials; see docs/tool/README.md#credentials"));
     }
 
     private static Finding hole(String title, String why, List<String> evidence, String remedy) {

@@ -438,6 +438,31 @@ class ExamineTest {
         }
     }
 
+    /** The same server of 3.x, whose admin API answers. */
+    private static FakeServer serverOf3x(String readiness, int services) throws Exception {
+        FakeServer server = server("3.2.2");
+        String node =
+                """
+                {"code":0,"data":[{"address":"%s","state":"UP","extendInfo":{"version":"3.2.2",
+                "raftMetaData":{"metaDataMap":{"naming_instance_metadata":{"leader":"a:7848"}}}}}]}
+                """;
+        return server.with("/nacos/v1/core/cluster/nodes", "{}")
+                .with("/nacos/v1/console/server/state", "{}")
+                .with("/nacos/v3/admin/core/cluster/node/list", node.formatted(server.address()))
+                .with("/nacos/v3/admin/core/state/readiness", readiness)
+                .with("/nacos/v3/admin/ns/service/list", "{\"code\":0,\"data\":{\"totalCount\":%d}}".formatted(services));
+    }
+
+    @Test
+    void examinesAServerOf3xThroughItsAdminApi() throws Exception {
+        try (FakeServer one = serverOf3x("{\"code\":0}", 2);
+                FakeServer other = serverOf3x("{\"code\":30000,\"message\":\"naming\"}", 1)) {
+            assertThat(examined(one)).containsExactly("logins-off");
+            assertThat(ids(Explain.examine(at(one, other), Optional.empty(), ClusterAccess.ANONYMOUS)))
+                    .contains("server-not-ready", "counts-differ");
+        }
+    }
+
     @Test
     void seesWhoGetsInWithoutALogin() throws Exception {
         try (FakeServer server = server("2.0.3").shut("serverIdentity: security")) {

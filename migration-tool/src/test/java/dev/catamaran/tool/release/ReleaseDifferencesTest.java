@@ -34,15 +34,15 @@ class ReleaseDifferencesTest {
 
     @Test
     void theManualShowsTheTable() throws IOException {
-        Path page = Path.of("../docs/reference/release-differences.md");
+        assertTable("../docs/reference/release-differences.md", CHANGES_HEAD, changes());
+        assertTable("../testcontainers-it/differences.md", TABLE_HEAD, table());
+    }
+
+    private static void assertTable(String file, String head, String table) throws IOException {
+        Path page = Path.of(file);
         String text = Files.readString(page);
-        String expected =
-                text.substring(0, text.indexOf(CHANGES_HEAD))
-                        + changes()
-                        + text.substring(
-                                text.indexOf("\n\n", text.indexOf(CHANGES_HEAD)) + 1,
-                                text.indexOf(TABLE_HEAD))
-                        + table();
+        int end = text.indexOf("\n\n", text.indexOf(head));
+        String expected = text.substring(0, text.indexOf(head)) + table + (end < 0 ? "" : text.substring(end + 1));
         if (Boolean.getBoolean("manual.update")) {
             Files.writeString(page, expected);
         }

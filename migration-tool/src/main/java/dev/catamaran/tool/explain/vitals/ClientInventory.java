@@ -1,5 +1,7 @@
 package dev.catamaran.tool.explain.vitals;
 
+import java.util.Map;
+import dev.catamaran.tool.live.nacos.ServerKind;
 import dev.catamaran.tool.live.nacos.HttpLook;
 import dev.catamaran.tool.live.nacos.ServerApi;
 import java.io.IOException;
@@ -20,11 +22,11 @@ final class ClientInventory {
     private ClientInventory() {}
 
     /** Connections of all these servers, by client and version. */
-    static SortedMap<String, Integer> of(HttpLook http, List<URI> servers, List<URI> members) {
+    static SortedMap<String, Integer> of(HttpLook http, Map<URI, ServerKind> servers, List<URI> members) {
         SortedMap<String, Integer> clients = new TreeMap<>();
-        for (URI server : servers) {
+        for (URI server : servers.keySet()) {
             try {
-                for (String name : new ServerApi(http.at(server)).connectedClients()) {
+                for (String name : new ServerApi(http.at(server), servers.get(server)).connectedClients()) {
                     clients.merge(name.isBlank() ? UNNAMED : name.strip(), 1, Integer::sum);
                 }
             } catch (IOException silent) {

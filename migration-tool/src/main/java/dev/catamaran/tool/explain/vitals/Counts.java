@@ -1,5 +1,7 @@
 package dev.catamaran.tool.explain.vitals;
 
+import java.util.Map;
+import dev.catamaran.tool.live.nacos.ServerKind;
 import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.tool.live.nacos.Catalog;
 import dev.catamaran.tool.live.nacos.HttpLook;
@@ -25,16 +27,16 @@ public record Counts(SortedMap<String, Long> services, SortedMap<String, Long> i
         instances = Collections.unmodifiableSortedMap(new TreeMap<>(instances));
     }
 
-    static Counts of(HttpLook http, List<URI> servers) {
+    static Counts of(HttpLook http, Map<URI, ServerKind> servers) {
         SortedMap<String, Long> services = new TreeMap<>();
         SortedMap<String, Long> instances = new TreeMap<>();
-        for (URI server : servers) {
+        for (URI server : servers.keySet()) {
             String address = server.getAuthority();
             try {
-                new Catalog(http.at(server))
+                new Catalog(http.at(server), servers.get(server))
                         .serviceCount(ServiceKey.DEFAULT_NAMESPACE)
                         .ifPresent(count -> services.put(address, count));
-                new ServerApi(http.at(server))
+                new ServerApi(http.at(server), servers.get(server))
                         .instanceCount()
                         .ifPresent(count -> instances.put(address, count));
             } catch (IOException silent) {

@@ -75,11 +75,11 @@ public final class VitalsReader implements AutoCloseable {
                 base.getAuthority(),
                 ahead(base),
                 version.map(known -> ports(base, known, roles)).orElse(List.of()),
-                notReady(base),
+                notReady(base, kind(version)),
                 mixed.found(),
                 mixed.unread(),
                 door(base),
-                paused(base, version));
+                paused(base, kind(version)));
     }
 
     /** Looks at the clock and the ports of a member of ours, which tells all the rest itself. */
@@ -161,9 +161,13 @@ public final class VitalsReader implements AutoCloseable {
         }
     }
 
-    private Paused paused(URI base, Optional<MemberVersion> version) {
+    /** Which routes a server of this release has. */
+    public static ServerKind kind(Optional<MemberVersion> version) {
         boolean v3 = version.filter(known -> known.major() >= 3).isPresent();
-        ServerKind kind = v3 ? ServerKind.ANY_WITH_V3 : ServerKind.ANY_WITH_V1;
+        return v3 ? ServerKind.ANY_WITH_V3 : ServerKind.ANY_WITH_V1;
+    }
+
+    private Paused paused(URI base, ServerKind kind) {
         try {
             Map<String, String> switches = new ServerApi(http.at(base), kind).switches();
             return new Paused(
@@ -190,9 +194,9 @@ public final class VitalsReader implements AutoCloseable {
         }
     }
 
-    private Optional<String> notReady(URI base) {
+    private Optional<String> notReady(URI base, ServerKind kind) {
         try {
-            return new ServerApi(http.at(base)).whyNotReady();
+            return new ServerApi(http.at(base), kind).whyNotReady();
         } catch (IOException silent) {
             return Optional.empty();
         }
@@ -205,7 +209,7 @@ public final class VitalsReader implements AutoCloseable {
      * @param pause between the two; five times that where only instances differ
      * @return empty when nothing speaks against them
      */
-    public Optional<Counts> differing(List<URI> servers, Duration pause) {
+    public Optional<Counts> differing(Map<URI, ServerKind> servers, Duration pause) {
         Counts first = Counts.of(http, servers);
         if (!first.differ()) {
             return Optional.empty();
@@ -240,7 +244,7 @@ public final class VitalsReader implements AutoCloseable {
     }
 
     /** Clients of these Nacos servers and Catamaran members, by name and version. */
-    public SortedMap<String, Integer> clients(List<URI> servers, List<URI> members) {
+    public SortedMap<String, Integer> clients(Map<URI, ServerKind> servers, List<URI> members) {
         return ClientInventory.of(http, servers, members);
     }
 

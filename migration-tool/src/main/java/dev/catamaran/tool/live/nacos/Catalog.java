@@ -131,9 +131,9 @@ public record Catalog(Transport transport, ServerKind kind) {
      * server removes its empty services at a time of its own.
      */
     public OptionalLong serviceCount(String namespace) throws IOException {
-        ServerReply reply =
-                transport.send(unfiltered(namespace).with("hasIpCount", "true").page(1, 1));
-        return reply.jsonIfOk().path("count").longValueOpt();
+        String filter = kind.isV3() ? "ignoreEmptyService" : "hasIpCount";
+        ServerReply reply = transport.send(unfiltered(namespace).with(filter, "true").page(1, 1));
+        return reply.jsonIfOk().at(kind.isV3() ? "/data/totalCount" : "/count").longValueOpt();
     }
 
     private ServerCall unfiltered(String namespace) {

@@ -14,8 +14,7 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * What a server says about itself. Of 3.x it reads only the state, status, switches and
- * connections. Unless a method says otherwise, a bad answer reads as one that tells nothing; a
+ * What a server says about itself. Unless a method says otherwise, a bad answer reads as one that tells nothing; a
  * caller that needs the reason passes a transport that throws it.
  */
 public record ServerApi(Transport transport, ServerKind kind) {
@@ -25,6 +24,7 @@ public record ServerApi(Transport transport, ServerKind kind) {
     static final String METRICS = "/v1/ns/operator/metrics";
     static final String UPGRADE_METRICS = "/v1/ns/upgrade/ops/metrics";
     static final String SWITCHES = "/v1/ns/operator/switches";
+    private static final String METRICS_V3 = "/v3/admin/ns/ops/metrics";
     private static final String SWITCHES_V3 = "/v3/admin/ns/ops/switches";
     private static final String HEALTH = "/v1/console/health/";
     private static final String READINESS = HEALTH + "readiness";
@@ -94,7 +94,7 @@ public record ServerApi(Transport transport, ServerKind kind) {
 
     /** The status of its naming module, such as {@code UP} or {@code STARTING}. */
     public String namingStatus() throws IOException {
-        return content(METRICS, "/v3/admin/ns/ops/metrics").path("status").asString("");
+        return content(METRICS, METRICS_V3).path("status").asString("");
     }
 
     public boolean isReady() throws IOException {
@@ -103,16 +103,17 @@ public record ServerApi(Transport transport, ServerKind kind) {
 
     /** Why it is not ready, in its own words; empty unless it says so. */
     public Optional<String> whyNotReady() throws IOException {
-        ServerReply ready = get(READINESS);
-        if (ready.status() == 500 || ready.status() == 503) {
+        ServerReply ready = get(kind.isV3() ? STATE_V3 + "/readiness" : READINESS);
+        // Nacos 3.x reports it with the status 200 and an error code
+        if (ready.status() == 500 || ready.status() == 503 || (kind.isV3() && ready.isOk() && !ready.isDone())) {
             return Optional.of(ready.shown());
         }
-        ServerReply metrics = get(METRICS);
+        ServerReply metrics = get(kind.isV3() ? METRICS_V3 : METRICS);
         if (metrics.status() == 503) {
             // a server that is not UP refuses every call of its naming API, this one too
             return Optional.of(metrics.shown());
         }
-        return Optional.of(metrics.jsonIfOk().path("status").asString(""))
+        return Optional.of(metrics.jsonIfOk().at(kind.isV3() ? "/data/status" : "/status").asString(""))
                 .filter(status -> !status.isEmpty() && !status.equals("UP"))
                 .map(status -> "its status is " + status);
     }
@@ -145,7 +146,7 @@ public record ServerApi(Transport transport, ServerKind kind) {
     /** From 2.0.4 on, a server tells its counts only when asked so. */
     private OptionalLong count(String field) throws IOException {
         ServerCall call =
-                ServerCall.get(kind.isV3() ? "/v3/admin/ns/ops/metrics" : METRICS)
+                ServerCall.get(kind.isV3() ? METRICS_V3 : METRICS)
                         .with("onlyStatus", "false");
         JsonNode json = transport.send(call).jsonIfOk();
         return (kind.isV3() ? json.path("data") : json).path(field).longValueOpt();
