@@ -9,7 +9,7 @@
   <version>0.5.0</version>
   <packaging>pom</packaging>
   <name>Catamaran</name>
-  <description>Carries a Nacos cluster from 1.x to 2.x without losing an acknowledged write.</description>
+  <description>Upgrades a running Nacos server or cluster to 2.5 or 3.x, and checks the data after each step.</description>
   <licenses>
     <license>
       <name>Apache-2.0</name>
@@ -29,7 +29,7 @@
     <module>testcontainers-it</module>
   </modules>
 
-  <!-- Every version of the house stands here and nowhere else. -->
+  <!-- All versions are set here. -->
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
@@ -87,6 +87,9 @@
     <exec-plugin.version>3.5.1</exec-plugin.version>
     <!-- later versions need a newer Maven than 3.8 -->
     <license-plugin.version>2.7.1</license-plugin.version>
+    <source-plugin.version>3.3.1</source-plugin.version>
+    <javadoc-plugin.version>3.11.2</javadoc-plugin.version>
+    <flatten-plugin.version>1.7.0</flatten-plugin.version>
     <clean-plugin.version>3.5.0</clean-plugin.version>
     <protobuf-plugin.version>3.10.3</protobuf-plugin.version>
 
@@ -104,7 +107,7 @@
     <!-- Short runs end before the optimizing compiler pays for the processor time that it takes. -->
     <test.jvm.tuning>-Xms512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1</test.jvm.tuning>
     <jqwik.tries>300</jqwik.tries>
-    <!-- The test gears, by JUnit tag; CONTRIBUTING.md describes them. -->
+    <!-- The test levels, by JUnit tag; CONTRIBUTING.md describes them. -->
     <tests.excluded>full</tests.excluded>
     <fast-tests.excluded>slow,${tests.excluded}</fast-tests.excluded>
     <skipTests>false</skipTests>

@@ -12,6 +12,13 @@ mkdir -p target "$stage/bin" "$stage/libexec/server" "$stage/libexec/tool" "$sta
     "$stage/share/bash-completion/completions" "$stage/share/systemd"
 cp catamaran "$stage/bin"
 cp -R README.md README.zh-CN.md CHANGELOG.md ARCHITECTURE.md CONTRIBUTING.md SECURITY.md LICENSE NOTICE docs "$stage"
+cp --parents release/README.md testcontainers-nacos/README.md testcontainers-it/*.md "$stage"
+# the archive has no sources, so a link to one becomes plain text
+find "$stage" -name '*.md' | while read -r page; do
+    grep -oE '\]\([^):#]+[)#]' "$page" | sed 's/^..//; s/.$//' | sort -u | while read -r target; do
+        [ -e "${page%/*}/$target" ] || sed -i -E "s|\\[([^][]*)\\]\\($target(#[^)]*)?\\)|\\1|g" "$page"
+    done
+done
 cp release/*.service "$stage/share/systemd"
 cp -R "compat-server/target/compat-server-$1.jar" compat-server/target/lib \
     compat-server/target/classes/jvm.options "$stage/libexec/server"

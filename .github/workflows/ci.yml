@@ -1,4 +1,3 @@
-# This workflow passes actionlint, but has not run on GitHub.
 name: CI
 
 on:

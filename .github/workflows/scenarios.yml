@@ -1,5 +1,4 @@
 # Runs rows of scenarios.csv on Nacos's official archives and images.
-# This workflow passes actionlint, but has not run on GitHub.
 name: Scenarios
 
 on:

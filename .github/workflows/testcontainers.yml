@@ -1,5 +1,4 @@
 # Runs the example of testcontainers-nacos on Nacos's official images.
-# This workflow passes actionlint, but has not run on GitHub.
 name: Testcontainers
 
 on:

@@ -1,4 +1,4 @@
-# Alerts for Prometheus on Catamaran members. Each is told in docs/reference/metrics.md.
+# Alerts for Prometheus on Catamaran members. Each is told in docs/members/metrics.md.
 # In prometheus.yml:  rule_files: [alerts.yml]   and scrape /actuator/prometheus of every member.
 groups:
   - name: catamaran

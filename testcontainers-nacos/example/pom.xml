@@ -17,17 +17,6 @@
     <testcontainers.junit>testcontainers-junit-jupiter</testcontainers.junit>
   </properties>
 
-  <dependencyManagement>
-    <dependencies>
-      <!-- Nacos's SDK brings a version that is too old for Testcontainers 2.0. -->
-      <dependency>
-        <groupId>com.fasterxml.jackson.core</groupId>
-        <artifactId>jackson-annotations</artifactId>
-        <version>2.20</version>
-      </dependency>
-    </dependencies>
-  </dependencyManagement>
-
   <dependencies>
     <!-- Only for @Container. It comes first, so that it decides the version of Testcontainers. -->
     <dependency>

@@ -7,6 +7,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -20,6 +22,10 @@ class ManualTest {
     private static final Pattern LINK_TO_HEADING = Pattern.compile("\\]\\(([^):#]*)#([^)]+)\\)");
     private static final Pattern CITATION =
             Pattern.compile("\\b(docs/[\\w/.-]+\\.md)(?:#([\\w-]+))?");
+
+    private static final Pattern FIRST_CELL = Pattern.compile("(?m)^\\| `[^|]*");
+    private static final Pattern SHARED =
+            Pattern.compile("(?sm)^<!-- shared: (\\S+) -->(.*?)<!-- end -->");
 
     private static final List<Path> PAGES = Sources.files(".md");
 
@@ -60,6 +66,40 @@ class ManualTest {
                 .filteredOn(ManualTest::isChinese)
                 .isNotEmpty()
                 .allSatisfy(page -> assertThat(commands(page)).isEqualTo(commands(english(page))));
+    }
+
+    @Test
+    void theChineseFindingsAreTheEnglishOnes() {
+        Path page = Sources.root().resolve("docs/tool/findings" + CHINESE);
+
+        assertThat(names(page)).hasSizeGreaterThan(100).isEqualTo(names(english(page)));
+    }
+
+    /** The first cells of a page's tables. */
+    private static List<String> names(Path page) {
+        return matches(FIRST_CELL, Sources.text(page)).stream().map(MatchResult::group).toList();
+    }
+
+    @Test
+    void theSharedPartsOfTheRunbooksAreEqual() {
+        Map<String, List<String>> copies = new TreeMap<>();
+        for (Path page : PAGES) {
+            for (MatchResult part : matches(SHARED, Sources.text(page))) {
+                copies.computeIfAbsent(
+                                part.group(1) + (isChinese(page) ? CHINESE : ""),
+                                first -> new ArrayList<>())
+                        .add(part.group(2));
+            }
+        }
+
+        assertThat(copies)
+                .isNotEmpty()
+                .allSatisfy(
+                        (name, texts) ->
+                                assertThat(texts)
+                                        .as(name)
+                                        .hasSizeGreaterThan(1)
+                                        .containsOnly(texts.get(0)));
     }
 
     private static Path english(Path page) {

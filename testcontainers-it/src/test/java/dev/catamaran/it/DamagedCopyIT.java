@@ -36,8 +36,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * One member's copy of the primary is wrong in a way that no checksum shows. It must not become the
- * truth of all, and the repairs under {@code copy-differs} in docs/reference/decisions.md must
- * work.
+ * truth of all, and the repairs under {@code copy-differs} in docs/members/decisions.md must work.
  */
 @InSuite(Suite.FAULTS)
 @Tag("full")

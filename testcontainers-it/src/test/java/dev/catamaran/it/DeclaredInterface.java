@@ -39,6 +39,7 @@ final class DeclaredInterface implements AutoCloseable {
                     "upgrade-judgement",
                     "legacy-raft",
                     "history-checker",
+                    "testcontainers-nacos",
                     "testcontainers-it");
 
     private static final List<String> PROGRAMS = List.of("compat-server", "migration-tool");
@@ -52,8 +53,7 @@ final class DeclaredInterface implements AutoCloseable {
         for (String module : Stream.concat(LIBRARIES.stream(), PROGRAMS.stream()).toList()) {
             folders.add(classFolder(module).toUri().toURL());
         }
-        // the harness builds on this module, which the releases before 0.5.0 lack
-        folders.add(classFolder("testcontainers-nacos").toUri().toURL());
+
         // Catamaran's classes come from the build; third-party classes are shared with the test
         loader =
                 new URLClassLoader(folders.toArray(URL[]::new), getClass().getClassLoader()) {
@@ -197,7 +197,10 @@ final class DeclaredInterface implements AutoCloseable {
     }
 
     private Set<String> rows(String page, String firstCells) throws IOException {
-        String text = Files.readString(root.resolve("docs/reference").resolve(page));
+        // the releases up to 0.5.0 have these pages in another folder
+        String folder =
+                Files.isDirectory(root.resolve("docs/members")) ? "docs/members" : "docs/reference";
+        String text = Files.readString(root.resolve(folder).resolve(page));
         return new TreeSet<>(
                 Pattern.compile(firstCells, Pattern.MULTILINE)
                         .matcher(text)
@@ -210,6 +213,10 @@ final class DeclaredInterface implements AutoCloseable {
         List<Class<?>> classes = new ArrayList<>();
         for (String module : modules) {
             Path folder = classFolder(module);
+            // the releases before 0.5.0 lack testcontainers-nacos
+            if (!Files.isDirectory(root.resolve(module))) {
+                continue;
+            }
             try (Stream<Path> files = Files.walk(folder)) {
                 for (Path file : files.filter(f -> f.toString().endsWith(".class")).toList()) {
                     String name = folder.relativize(file).toString().replace('/', '.');

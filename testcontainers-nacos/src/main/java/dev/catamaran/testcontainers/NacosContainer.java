@@ -77,6 +77,8 @@ public class NacosContainer extends GenericContainer<NacosContainer> {
         // Nacos 3.x has separate switches for its admin API and its console
         for (String api : Arrays.asList("", "ADMIN_", "CONSOLE_")) {
             withEnv("NACOS_AUTH_" + api + "ENABLE", Boolean.toString(enabled));
+            // the image of 3.0.0 lacks some of those variables, but Spring reads these in any
+            withEnv("NACOS_CORE_AUTH_" + api + "ENABLED", Boolean.toString(enabled));
         }
     }
 
@@ -87,6 +89,17 @@ public class NacosContainer extends GenericContainer<NacosContainer> {
     public NacosContainer withPlugin(MountableFile jar) {
         return withCopyFileToContainer(
                 jar, "/home/nacos/plugins/" + Paths.get(jar.getResolvedPath()).getFileName());
+    }
+
+    /** Refuses reuse: Testcontainers would never find the container again, nor remove it. */
+    @Override
+    public NacosContainer withReuse(boolean reusable) {
+        if (reusable) {
+            throw new UnsupportedOperationException(
+                    "A NacosContainer cannot be reused, because each start chooses new host ports."
+                            + " Share one container between tests through a static field instead");
+        }
+        return this;
     }
 
     /** The value for an SDK's {@code serverAddr}, as {@code host:port}. */

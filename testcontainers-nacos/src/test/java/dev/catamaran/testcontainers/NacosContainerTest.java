@@ -27,6 +27,19 @@ class NacosContainerTest {
     }
 
     @Test
+    void reuseIsRefused() {
+        NacosContainer nacos = new NacosContainer("nacos/nacos-server:v2.5.2").withReuse(false);
+
+        assertThatThrownBy(() -> nacos.withReuse(true)).hasMessageContaining("static field");
+    }
+
+    @Test
+    void theAdminApiIsOpenedByTheKeyOfNacosItself() {
+        assertThat(new NacosContainer("nacos/nacos-server:v3.0.0").getEnvMap())
+                .containsEntry("NACOS_CORE_AUTH_ADMIN_ENABLED", "false");
+    }
+
+    @Test
     void mistakesAreNamed() {
         assertThatThrownBy(() -> new NacosContainer("redis:7"))
                 .hasMessageContaining("asCompatibleSubstituteFor");

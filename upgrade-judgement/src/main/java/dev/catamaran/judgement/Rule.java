@@ -3,7 +3,7 @@ package dev.catamaran.judgement;
 import java.util.Locale;
 
 /**
- * The rules of the judge by name. {@code docs/reference/decisions.md} gives each one's meaning and
+ * The rules of the judge by name. {@code docs/members/decisions.md} gives each one's meaning and
  * remedy; a test compares the two.
  */
 public enum Rule {

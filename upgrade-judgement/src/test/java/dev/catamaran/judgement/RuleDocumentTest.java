@@ -11,13 +11,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Compares the judge with the table in {@code docs/reference/decisions.md}, and with a recorded
+ * Compares the judge with the table in {@code docs/members/decisions.md}, and with a recorded
  * example of each reason. After changing a message, {@code -Dcatamaran.rewrite=true} records them
  * again.
  */
 class RuleDocumentTest {
 
-    private static final Path DOCUMENT = Path.of("..", "docs", "reference", "decisions.md");
+    private static final Path DOCUMENT = Path.of("..", "docs", "members", "decisions.md");
     private static final Path EXAMPLES = Path.of("src", "test", "resources", "reasons.json");
 
     /** The table below this heading has the rules that members apply without the judge. */

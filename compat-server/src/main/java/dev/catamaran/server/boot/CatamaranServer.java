@@ -92,7 +92,7 @@ public final class CatamaranServer implements Callable<Integer> {
     @Option(
             names = "--set",
             paramLabel = "KEY=VALUE",
-            description = "any other setting, see docs/reference/configuration.md; repeatable")
+            description = "any other setting, see docs/members/configuration.md; repeatable")
     private @Nullable Map<String, String> set;
 
     @Option(
@@ -169,7 +169,7 @@ public final class CatamaranServer implements Callable<Integer> {
         Reading reading = SettingsReader.read(commandLine(), more, ofThisJvm(), environment);
         if (reading instanceof Reading.Unusable unusable) {
             unusable.problems().forEach(problem -> err().println("catamaran: " + problem));
-            err().println("All keys: docs/reference/configuration.md; options: --help");
+            err().println("All keys: docs/members/configuration.md; options: --help");
             err().flush();
             return Optional.empty();
         }

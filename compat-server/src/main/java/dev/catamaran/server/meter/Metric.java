@@ -12,7 +12,7 @@ import java.util.stream.DoubleStream;
 
 /**
  * Every figure there is. Names are stable: alerts and dashboards of others stand on them. {@code
- * docs/reference/metrics.md} tells each, and a test holds the two together.
+ * docs/members/metrics.md} tells each, and a test holds the two together.
  */
 public enum Metric {
     PHASE("phase", Type.GAUGE, "1 for the phase that this member acts on, 0 for the others"),

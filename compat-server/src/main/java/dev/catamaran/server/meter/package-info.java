@@ -1,4 +1,4 @@
-/** Figures of this member for Prometheus; each is told in {@code docs/reference/metrics.md}. */
+/** Figures of this member for Prometheus; each is told in {@code docs/members/metrics.md}. */
 @NullMarked
 package dev.catamaran.server.meter;
 

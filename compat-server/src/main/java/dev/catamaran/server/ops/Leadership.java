@@ -162,7 +162,7 @@ public final class Leadership {
                 Reasons.one(
                                 "bad-order",
                                 String.valueOf(illegal.getMessage()),
-                                "send the order as docs/reference/admin-api.md shows it")
+                                "send the order as docs/members/admin-api.md shows it")
                         .toString());
     }
 

@@ -162,7 +162,7 @@ public final class ProofDesk {
 
     private String repair(Copies.Place place) {
         return watch.view().upgrade().primary().equals(Optional.of(place.stack()))
-                ? "repair the copy as docs/reference/decisions.md says under copy-differs"
+                ? "repair the copy as docs/members/decisions.md says under copy-differs"
                 : "order a resync of the service; a record that only this member has is registered,"
                         + " and deregistered once the stacks are equal";
     }

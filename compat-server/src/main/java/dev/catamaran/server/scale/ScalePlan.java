@@ -42,7 +42,7 @@ public sealed interface ScalePlan {
     /**
      * It must not be done now.
      *
-     * @param rule stable name, told in {@code docs/reference/decisions.md}
+     * @param rule stable name, told in {@code docs/members/decisions.md}
      * @param evidence what was seen
      * @param change what to do
      */

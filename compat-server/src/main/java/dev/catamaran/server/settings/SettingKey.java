@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Every key an operator can set. Documented in docs/reference/configuration.md. */
+/** Every key an operator can set. Documented in docs/members/configuration.md. */
 public enum SettingKey {
     HOME("catamaran.home", "./catamaran-home", "a directory"),
     ADDRESS("catamaran.address", "127.0.0.1:8848", MemberListText.FORM),

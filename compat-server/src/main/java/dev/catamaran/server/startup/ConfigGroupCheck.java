@@ -18,7 +18,7 @@ public final class ConfigGroupCheck {
 
     private static final String WAY_OUT =
             "move the configurations to an external database first"
-                    + " (docs/reference/preflight.md#embedded-storage), or, if none of"
+                    + " (docs/members/preflight.md#embedded-storage), or, if none of"
                     + " them is needed, start with --set "
                     + SettingKey.CONFIG_GROUP.key()
                     + "=give-up";

@@ -213,7 +213,7 @@ class OperatedMemberTest {
         return answer.substring("200 ".length());
     }
 
-    /** By the words of docs/reference/admin-api.md alone, as somebody else would check it. */
+    /** By the words of docs/members/admin-api.md alone, as somebody else would check it. */
     @Test
     @Order(6)
     void everyLineOfTheAuditIsBoundToTheOneBefore() throws Exception {

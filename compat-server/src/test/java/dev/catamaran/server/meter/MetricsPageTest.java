@@ -37,7 +37,7 @@ class MetricsPageTest {
     @ParameterizedTest
     @ValueSource(strings = {"metrics.md", "metrics.zh-CN.md"})
     void thePageTellsEveryMetricAndNoOther(String page) throws IOException {
-        String text = Files.readString(Path.of("..", "docs", "reference", page));
+        String text = Files.readString(Path.of("..", "docs", "members", page));
 
         assertThat(found("(?m)^\\| `(catamaran_\\w+)`", text)).isEqualTo(NAMES);
     }
@@ -89,7 +89,7 @@ class MetricsPageTest {
         }
 
         for (String page : List.of("metrics.md", "metrics.zh-CN.md")) {
-            String text = Files.readString(Path.of("..", "docs", "reference", page));
+            String text = Files.readString(Path.of("..", "docs", "members", page));
             assertThat(found("(?m)^\\| `(Catamaran\\w+)`", text))
                     .containsExactlyInAnyOrderElementsOf(told);
         }

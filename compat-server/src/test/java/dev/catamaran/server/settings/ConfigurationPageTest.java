@@ -11,7 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** docs/reference/configuration.md and the code name the same keys and defaults. */
+/** docs/members/configuration.md and the code name the same keys and defaults. */
 class ConfigurationPageTest {
 
     private static final Pattern ROW =
@@ -20,7 +20,7 @@ class ConfigurationPageTest {
     @Test
     void namesEveryKeyWithItsDefault() throws IOException {
         Map<String, String> documented = new TreeMap<>();
-        for (String line : Files.readAllLines(Path.of("../docs/reference/configuration.md"))) {
+        for (String line : Files.readAllLines(Path.of("../docs/members/configuration.md"))) {
             Matcher row = ROW.matcher(line);
             if (row.find()) {
                 documented.put(row.group(1), row.group(2) == null ? "" : row.group(2));

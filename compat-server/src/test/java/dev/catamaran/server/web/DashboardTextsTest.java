@@ -19,7 +19,7 @@ class DashboardTextsTest {
 
     @Test
     void everyRuleAndPreflightCheckHasALevelAndBothLanguages() throws IOException {
-        String preflight = Files.readString(Path.of("../docs/reference/preflight.md"));
+        String preflight = Files.readString(Path.of("../docs/members/preflight.md"));
         Stream<String> checks =
                 Pattern.compile("(?m)^(?:###|\\|) `([a-z-]+)`")
                         .matcher(preflight)

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /** The table of defences has a row for each defect, and names every {@link Defence}. */
 class DefenceTableTest {
 
-    private static final Path PAGE = Path.of("../docs/reference/legacy-raft-defences.md");
+    private static final Path PAGE = Path.of("../docs/members/legacy-raft-defences.md");
     private static final Pattern ROW = Pattern.compile("^\\| (D\\d+) \\|.*$");
     private static final Pattern NAME = Pattern.compile("`([A-Z]+(?:_[A-Z]+)*)`");
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Each defence of the shared raft: what it prevents, and that without it the harm is done (spec:
- * legacy-raft 9.1). The table of them is in docs/reference/legacy-raft-defences.md.
+ * legacy-raft 9.1). The table of them is in docs/members/legacy-raft-defences.md.
  */
 class DefencesTest {
 

@@ -13,7 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * An audit as members answer it, looked at by what {@code docs/reference/admin-api.md} says of its
+ * An audit as members answer it, looked at by what {@code docs/members/admin-api.md} says of its
  * lines and by nothing of the servers' code.
  *
  * @param source where the lines are from

@@ -1,8 +1,5 @@
 package dev.catamaran.tool.explain;
 
-import java.util.LinkedHashMap;
-import java.util.Map;
-import dev.catamaran.tool.live.nacos.ServerKind;
 import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.tool.explain.logs.LogReader;
 import dev.catamaran.tool.explain.logs.UnreadLog;
@@ -11,6 +8,7 @@ import dev.catamaran.tool.explain.vitals.Vitals.Role;
 import dev.catamaran.tool.explain.vitals.VitalsReader;
 import dev.catamaran.tool.live.RefusedException;
 import dev.catamaran.tool.live.nacos.ClusterAccess;
+import dev.catamaran.tool.live.nacos.ServerKind;
 import dev.catamaran.tool.plan.VersionRange;
 import java.io.IOException;
 import java.net.URI;
@@ -18,7 +16,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 

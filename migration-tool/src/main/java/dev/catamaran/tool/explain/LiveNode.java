@@ -169,10 +169,10 @@ record LiveNode(
     /** What is wrong with one raft group, as {@code /catamaran/v1/raft} tells it. */
     record GroupTrouble(String group, String id, String what, String advice) {}
 
-    /** What real servers would do by their own code; docs/reference/preflight.md. */
+    /** What real servers would do by their own code; docs/members/preflight.md. */
     record Foretold(String check, String member, String evidence, String danger, String advice) {}
 
-    /** One reason of a judge, as docs/reference/decisions.md tells it; absent fields are empty. */
+    /** One reason of a judge, as docs/members/decisions.md tells it; absent fields are empty. */
     record SpokenReason(
             String rule,
             String step,

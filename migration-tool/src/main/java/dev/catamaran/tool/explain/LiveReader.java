@@ -1,7 +1,6 @@
 package dev.catamaran.tool.explain;
 
 import dev.catamaran.judgement.MemberVersion;
-import dev.catamaran.tool.live.nacos.ServerKind;
 import dev.catamaran.tool.explain.LiveNode.Deployment;
 import dev.catamaran.tool.explain.LiveNode.Foretold;
 import dev.catamaran.tool.explain.LiveNode.Moved;
@@ -14,6 +13,7 @@ import dev.catamaran.tool.live.nacos.ClusterApi.Group;
 import dev.catamaran.tool.live.nacos.ClusterApi.Node;
 import dev.catamaran.tool.live.nacos.ServerApi;
 import dev.catamaran.tool.live.nacos.ServerCall;
+import dev.catamaran.tool.live.nacos.ServerKind;
 import dev.catamaran.tool.live.nacos.ServerReply;
 import dev.catamaran.tool.plan.Situation.Storage;
 import java.io.IOException;
@@ -311,7 +311,10 @@ final class LiveReader {
     }
 
     private static boolean runs3x(Node node) {
-        return node.version().flatMap(MemberVersion::parse).filter(one -> one.major() >= 3).isPresent();
+        return node.version()
+                .flatMap(MemberVersion::parse)
+                .filter(one -> one.major() >= 3)
+                .isPresent();
     }
 
     private static Storage storage(ServerApi.State state, Map<String, Group> groups) {

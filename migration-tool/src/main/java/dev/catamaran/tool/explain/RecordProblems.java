@@ -15,7 +15,7 @@ import tools.jackson.databind.JsonNode;
  */
 record RecordProblems(long count, List<Problem> records) {
 
-    /** One record; docs/reference/records.md has the rules. */
+    /** One record; docs/members/records.md has the rules. */
     record Problem(String rule, String record, String what, String advice) {
 
         boolean isUnreadable() {

@@ -90,7 +90,9 @@ record SecurityRules(Map<String, SecurityState> states) {
                 "this server was examined only for security holes",
                 "Nacos 3.x shows its cluster only to an administrator",
                 List.of(),
-                List.of("pass an administrator's credentials; see docs/tool/README.md#credentials"));
+                List.of(
+                        "pass an administrator's credentials; see"
+                                + " docs/tool/README.md#credentials"));
     }
 
     private static Finding hole(String title, String why, List<String> evidence, String remedy) {

@@ -450,7 +450,9 @@ class ExamineTest {
                 .with("/nacos/v1/console/server/state", "{}")
                 .with("/nacos/v3/admin/core/cluster/node/list", node.formatted(server.address()))
                 .with("/nacos/v3/admin/core/state/readiness", readiness)
-                .with("/nacos/v3/admin/ns/service/list", "{\"code\":0,\"data\":{\"totalCount\":%d}}".formatted(services));
+                .with(
+                        "/nacos/v3/admin/ns/service/list",
+                        "{\"code\":0,\"data\":{\"totalCount\":%d}}".formatted(services));
     }
 
     @Test
@@ -458,7 +460,12 @@ class ExamineTest {
         try (FakeServer one = serverOf3x("{\"code\":0}", 2);
                 FakeServer other = serverOf3x("{\"code\":30000,\"message\":\"naming\"}", 1)) {
             assertThat(examined(one)).containsExactly("logins-off");
-            assertThat(ids(Explain.examine(at(one, other), Optional.empty(), ClusterAccess.ANONYMOUS)))
+            assertThat(
+                            ids(
+                                    Explain.examine(
+                                            at(one, other),
+                                            Optional.empty(),
+                                            ClusterAccess.ANONYMOUS)))
                     .contains("server-not-ready", "counts-differ");
         }
     }

@@ -42,7 +42,10 @@ class ReleaseDifferencesTest {
         Path page = Path.of(file);
         String text = Files.readString(page);
         int end = text.indexOf("\n\n", text.indexOf(head));
-        String expected = text.substring(0, text.indexOf(head)) + table + (end < 0 ? "" : text.substring(end + 1));
+        String expected =
+                text.substring(0, text.indexOf(head))
+                        + table
+                        + (end < 0 ? "" : text.substring(end + 1));
         if (Boolean.getBoolean("manual.update")) {
             Files.writeString(page, expected);
         }

@@ -19,7 +19,7 @@ import java.util.function.Supplier;
 
 /**
  * Whether a record is within what the other world's form may hold ({@code
- * docs/reference/decoder-limits.md}). Most records are so small that nothing needs to be tried;
+ * docs/members/decoder-limits.md}). Most records are so small that nothing needs to be tried;
  * others are written in that form and read again, and the reader's refusal is the answer.
  */
 final class FormLimits {

@@ -5,7 +5,7 @@ import java.util.Optional;
 
 /**
  * The rules by which records are found that do not come along, or never balance (spec:
- * upgrade-machinery D20, 7, 14). {@code docs/reference/records.md} explains each.
+ * upgrade-machinery D20, 7, 14). {@code docs/members/records.md} explains each.
  */
 public enum LossRule {
     SAME_ADDRESS(

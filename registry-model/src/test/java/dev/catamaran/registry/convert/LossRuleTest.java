@@ -13,7 +13,7 @@ class LossRuleTest {
     @ParameterizedTest
     @EnumSource
     void everyRuleIsInTheReference(LossRule rule) throws IOException {
-        String reference = Files.readString(Path.of("..", "docs", "reference", "records.md"));
+        String reference = Files.readString(Path.of("..", "docs", "members", "records.md"));
 
         assertThat(reference).contains("`" + rule.id() + "`");
         assertThat(LossRule.named(rule.id())).contains(rule);

@@ -15,7 +15,7 @@ public final class LimitsPage {
 
     /** Fails unless one line of the page has each name, with its value. */
     public static void says(Map<String, Long> limits) throws IOException {
-        String page = Files.readString(Path.of("..", "docs", "reference", "decoder-limits.md"));
+        String page = Files.readString(Path.of("..", "docs", "members", "decoder-limits.md"));
         limits.forEach(
                 (name, value) ->
                         assertThat(page.lines().filter(line -> line.contains("`" + name + "`")))

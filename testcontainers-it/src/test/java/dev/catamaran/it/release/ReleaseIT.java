@@ -55,6 +55,27 @@ class ReleaseIT {
     }
 
     @Test
+    void everyLinkOfItsManualLeadsToAFileInIt() throws Exception {
+        Path root = UnpackedRelease.in(folder).installation();
+        List<Path> targets = new ArrayList<>();
+        try (Stream<Path> files = Files.walk(root)) {
+            for (Path page :
+                    files.filter(
+                                    file ->
+                                            file.toString().endsWith(".md")
+                                                    && !file.startsWith(root.resolve("share")))
+                            .toList()) {
+                Pattern.compile("]\\(([^):#]+)[)#]")
+                        .matcher(Files.readString(page))
+                        .results()
+                        .forEach(link -> targets.add(page.resolveSibling(link.group(1))));
+            }
+        }
+
+        assertThat(targets).hasSizeGreaterThan(500).filteredOn(Files::notExists).isEmpty();
+    }
+
+    @Test
     void theArchiveItsChecksumBothProgramsAndTheImageHaveOneVersion() throws Exception {
         UnpackedRelease release = UnpackedRelease.in(folder);
         Path checkout = UnpackedRelease.checkout();

@@ -64,7 +64,7 @@ public final class LegacyStack implements RegistryStack, AutoCloseable {
     public static final String SNAPSHOT_REMEDY =
             "start it on the home of the server that it replaces; or stop it, twice make a"
                 + " persistent write and send the Nacos leader doSnapshot, and start it on an empty"
-                + " home (docs/reference/mixed-clusters.md)";
+                + " home (docs/members/mixed-clusters.md)";
 
     /** Longest wait for the last changes of the mirror before the files are archived. */
     private static final Duration LAST_CHANGES = Duration.ofSeconds(3);

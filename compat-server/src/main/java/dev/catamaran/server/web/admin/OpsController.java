@@ -46,7 +46,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What operators ask and order, on any member (docs/reference/admin-api.md). */
+/** What operators ask and order, on any member (docs/members/admin-api.md). */
 @RestController
 @RequestMapping("/catamaran/v1")
 public final class OpsController {

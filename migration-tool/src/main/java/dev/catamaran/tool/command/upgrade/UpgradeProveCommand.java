@@ -31,7 +31,7 @@ import tools.jackson.databind.json.JsonMapper;
 @Command(
         name = "prove",
         description = {
-            "Starts Nacos 2.x once with this node's settings, apart from the cluster.",
+            "Starts the target once with this node's settings, apart from the cluster.",
             "",
             "A copy of the distribution runs on free loopback ports with the real database. It must"
                     + " publish, serve and delete a config in the group CATAMARAN_UPGRADE. If"

@@ -1,13 +1,13 @@
 package dev.catamaran.tool.explain.vitals;
 
-import java.util.Map;
-import dev.catamaran.tool.live.nacos.ServerKind;
 import dev.catamaran.tool.live.nacos.HttpLook;
 import dev.catamaran.tool.live.nacos.ServerApi;
+import dev.catamaran.tool.live.nacos.ServerKind;
 import java.io.IOException;
 import java.net.URI;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -22,11 +22,13 @@ final class ClientInventory {
     private ClientInventory() {}
 
     /** Connections of all these servers, by client and version. */
-    static SortedMap<String, Integer> of(HttpLook http, Map<URI, ServerKind> servers, List<URI> members) {
+    static SortedMap<String, Integer> of(
+            HttpLook http, Map<URI, ServerKind> servers, List<URI> members) {
         SortedMap<String, Integer> clients = new TreeMap<>();
         for (URI server : servers.keySet()) {
             try {
-                for (String name : new ServerApi(http.at(server), servers.get(server)).connectedClients()) {
+                for (String name :
+                        new ServerApi(http.at(server), servers.get(server)).connectedClients()) {
                     clients.merge(name.isBlank() ? UNNAMED : name.strip(), 1, Integer::sum);
                 }
             } catch (IOException silent) {

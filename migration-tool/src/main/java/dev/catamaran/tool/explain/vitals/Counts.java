@@ -1,16 +1,16 @@
 package dev.catamaran.tool.explain.vitals;
 
-import java.util.Map;
-import dev.catamaran.tool.live.nacos.ServerKind;
 import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.tool.live.nacos.Catalog;
 import dev.catamaran.tool.live.nacos.HttpLook;
 import dev.catamaran.tool.live.nacos.ServerApi;
+import dev.catamaran.tool.live.nacos.ServerKind;
 import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 

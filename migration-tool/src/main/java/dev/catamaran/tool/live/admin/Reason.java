@@ -3,7 +3,7 @@ package dev.catamaran.tool.live.admin;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why the cluster moves or stays; see {@code docs/reference/decisions.md}.
+ * Why the cluster moves or stays; see {@code docs/members/decisions.md}.
  *
  * @param step the phase that the move would lead to
  * @param change what to do about it

@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * What a server says about itself. Unless a method says otherwise, a bad answer reads as one that tells nothing; a
- * caller that needs the reason passes a transport that throws it.
+ * What a server says about itself. Unless a method says otherwise, a bad answer reads as one that
+ * tells nothing; a caller that needs the reason passes a transport that throws it.
  */
 public record ServerApi(Transport transport, ServerKind kind) {
 
@@ -105,7 +105,9 @@ public record ServerApi(Transport transport, ServerKind kind) {
     public Optional<String> whyNotReady() throws IOException {
         ServerReply ready = get(kind.isV3() ? STATE_V3 + "/readiness" : READINESS);
         // Nacos 3.x reports it with the status 200 and an error code
-        if (ready.status() == 500 || ready.status() == 503 || (kind.isV3() && ready.isOk() && !ready.isDone())) {
+        if (ready.status() == 500
+                || ready.status() == 503
+                || (kind.isV3() && ready.isOk() && !ready.isDone())) {
             return Optional.of(ready.shown());
         }
         ServerReply metrics = get(kind.isV3() ? METRICS_V3 : METRICS);
@@ -113,7 +115,10 @@ public record ServerApi(Transport transport, ServerKind kind) {
             // a server that is not UP refuses every call of its naming API, this one too
             return Optional.of(metrics.shown());
         }
-        return Optional.of(metrics.jsonIfOk().at(kind.isV3() ? "/data/status" : "/status").asString(""))
+        return Optional.of(
+                        metrics.jsonIfOk()
+                                .at(kind.isV3() ? "/data/status" : "/status")
+                                .asString(""))
                 .filter(status -> !status.isEmpty() && !status.equals("UP"))
                 .map(status -> "its status is " + status);
     }
@@ -146,8 +151,7 @@ public record ServerApi(Transport transport, ServerKind kind) {
     /** From 2.0.4 on, a server tells its counts only when asked so. */
     private OptionalLong count(String field) throws IOException {
         ServerCall call =
-                ServerCall.get(kind.isV3() ? METRICS_V3 : METRICS)
-                        .with("onlyStatus", "false");
+                ServerCall.get(kind.isV3() ? METRICS_V3 : METRICS).with("onlyStatus", "false");
         JsonNode json = transport.send(call).jsonIfOk();
         return (kind.isV3() ? json.path("data") : json).path(field).longValueOpt();
     }
