@@ -10,6 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The offline strategy on simulated servers, whose clients write until the last moment. */
 class OfflineTest {
@@ -66,6 +67,15 @@ class OfflineTest {
 
         assertEnds(run, result, Outcome.UNDONE, "1.4.2", "the undo");
         assertThat(result.message()).contains("10.0.0.2:8848", "untouched data");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"10.0.0.1:8848", "10.0.0.2:8848", "10.0.0.3:8848"})
+    void aServerOnDerbyThatMissedTheElectionGetsAnotherOne(String node) {
+        Simulation run = cluster(1, 3, "1.4.2");
+        run.cluster.swaps.nodeThatMissesElection = node;
+
+        assertEnds(run, run.upgrade(), Outcome.UPGRADED, "2.5.1", node);
     }
 
     @Test

@@ -348,7 +348,7 @@ final class SimulatedCluster implements ClusterClient, Platform, PlatformInspect
                         ? List.of()
                         : List.of("no leader"),
                 members,
-                shownLeader ? Map.of(NodeState.LEGACY_GROUP, leader.address) : Map.of(),
+                shownLeader ? Map.of(swaps.shownGroup(), leader.address) : Map.of(),
                 Optional.of(
                                 new NodeState.MemberState(
                                         phase.name(),

@@ -318,6 +318,11 @@ final class SimulatedRestarts implements RestartClient, TrafficControl {
 
     @Override
     public void transferLeader(String address, String group, String successor) throws IOException {
+        if (group.equals("nacos_config")) {
+            cluster.reach(address);
+            cluster.swaps.transferConfigLeader(successor);
+            return;
+        }
         cluster.forbid(anyAcknowledgesRefusals(), "a former leader's refusal was acknowledged");
         cluster.leader = cluster.reach(successor);
         lostLeadAtMs.put(address, cluster.nowMs());

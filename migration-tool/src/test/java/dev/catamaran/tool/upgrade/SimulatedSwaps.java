@@ -5,6 +5,7 @@ import dev.catamaran.registry.records.InstanceKey;
 import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.plan.Client;
+import dev.catamaran.tool.upgrade.plan.NodeState;
 import dev.catamaran.tool.upgrade.plan.RecordChanges;
 import dev.catamaran.tool.upgrade.plan.Software;
 import dev.catamaran.tool.upgrade.plan.Step;
@@ -56,11 +57,28 @@ final class SimulatedSwaps implements SwapClient {
     /** The node whose later release never opens its port. */
     String hangingNode = "";
 
+    /** A node on Derby whose later release opens its port only after a second election. */
+    String nodeThatMissesElection = "";
+
     private final Map<String, RegistryTable> packed = new HashMap<>();
     private RegistryTable merged = RegistryTable.EMPTY;
 
     SimulatedSwaps(SimulatedCluster cluster) {
         this.cluster = cluster;
+    }
+
+    /** The raft group whose leader a server shows. */
+    String shownGroup() {
+        return nodeThatMissesElection.isEmpty() ? NodeState.LEGACY_GROUP : "nacos_config";
+    }
+
+    void transferConfigLeader(String successor) {
+        SimulatedCluster.Machine next = cluster.machine(successor);
+        if (next != cluster.leader) {
+            SimulatedCluster.Machine waiting = cluster.machine(nodeThatMissesElection);
+            waiting.answersAtMs = Math.min(waiting.answersAtMs, cluster.nowMs());
+            cluster.leader = next;
+        }
     }
 
     static Software software(String release) {
@@ -124,7 +142,10 @@ final class SimulatedSwaps implements SwapClient {
                         "a server started before all had their data");
                 if (machine.process == Software.NONE) {
                     machine.version = isNew ? step.to() : machine.version;
-                    machine.hangsAtStart = isNew && machine.address.equals(hangingNode);
+                    machine.hangsAtStart =
+                            isNew
+                                    && List.of(hangingNode, nodeThatMissesElection)
+                                            .contains(machine.address);
                     // each keeps its raft log, or all have the same snapshot
                     cluster.coldStart = false;
                     cluster.launch(machine, software(machine.version));

@@ -185,19 +185,23 @@ final class AllServers {
         restart.watcher()
                 .alarm()
                 .follow(server.start(), observer.addresses().toArray(String[]::new));
+        RepeatedElection election = new RepeatedElection(restart);
         observer.await(
                 "every server to answer",
                 observer.file().times().start(),
-                () -> silent(restart, server));
+                () -> silent(restart, server, election));
     }
 
-    private static List<String> silent(Restart restart, ManagedServer server)
+    private static List<String> silent(
+            Restart restart, ManagedServer server, RepeatedElection election)
             throws IOException, InterruptedException {
         if (!restart.barrier().closedNodes().containsAll(restart.observer().addresses())) {
             restart.barrier().renew();
         }
         List<String> silent = new ArrayList<>();
-        for (NodeState node : restart.observer().state().nodes()) {
+        ClusterState cluster = restart.observer().state();
+        election.holdIfDue(cluster, server);
+        for (NodeState node : cluster.nodes()) {
             if (!server.runs().test(node)) {
                 silent.add(node.address() + ": " + String.join("; ", node.problems()));
             } else if (!restart.barrier().closedNodes().contains(node.address())) {
