@@ -91,17 +91,6 @@ public class NacosContainer extends GenericContainer<NacosContainer> {
                 jar, "/home/nacos/plugins/" + Paths.get(jar.getResolvedPath()).getFileName());
     }
 
-    /** Refuses reuse: Testcontainers would never find the container again, nor remove it. */
-    @Override
-    public NacosContainer withReuse(boolean reusable) {
-        if (reusable) {
-            throw new UnsupportedOperationException(
-                    "A NacosContainer cannot be reused, because each start chooses new host ports."
-                            + " Share one container between tests through a static field instead");
-        }
-        return this;
-    }
-
     /** The value for an SDK's {@code serverAddr}, as {@code host:port}. */
     public String getServerAddress() {
         return getHost() + ":" + getMappedPort(HTTP_PORT);
@@ -153,6 +142,12 @@ public class NacosContainer extends GenericContainer<NacosContainer> {
      */
     @Override
     public void start() {
+        if (isShouldBeReused()) {
+            // Testcontainers would neither find the container again nor remove it
+            throw new UnsupportedOperationException(
+                    "A NacosContainer cannot be reused, because each start chooses new host ports."
+                            + " Share one container between tests through a static field instead");
+        }
         for (int attempt = 1; ; attempt++) {
             try {
                 started = false;

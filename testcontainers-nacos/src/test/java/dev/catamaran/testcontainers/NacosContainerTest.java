@@ -28,9 +28,9 @@ class NacosContainerTest {
 
     @Test
     void reuseIsRefused() {
-        NacosContainer nacos = new NacosContainer("nacos/nacos-server:v2.5.2").withReuse(false);
+        NacosContainer nacos = new NacosContainer("nacos/nacos-server:v2.5.2").withReuse(true);
 
-        assertThatThrownBy(() -> nacos.withReuse(true)).hasMessageContaining("static field");
+        assertThatThrownBy(nacos::start).hasMessageContaining("static field");
     }
 
     @Test
