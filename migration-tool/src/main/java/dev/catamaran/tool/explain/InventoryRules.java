@@ -55,6 +55,6 @@ final class InventoryRules {
                 clients.entrySet().stream()
                         .map(one -> one.getKey() + ": " + one.getValue())
                         .toList(),
-                List.of("move clients to 2.x only after all servers are there"));
+                List.of("nothing, unless a server runs 1.x: upgrade it before the clients"));
     }
 }

@@ -203,6 +203,8 @@ class ControlIT {
                 sed -n 's/auth.default.token/auth.plugin.nacos.token/; /^nacos.core.auth/p; /^spring.datasource.platform/,$p' \\
                     ../nacos/conf/application.properties >>conf/application.properties
                 echo spring.sql.init.platform=mysql >>conf/application.properties
+                # 1.x needs no server identity, but the target does not start without one
+                sed -Ei 's/^(nacos.core.auth.server.identity.[a-z]+=)\\s*$/\\1control/' conf/application.properties
                 """,
                 Supplies.archive(target));
         run.note("replacing host " + host);

@@ -56,7 +56,7 @@ public record AccessLog(List<LoggedCall> calls, List<String> gaps) {
         }
         List<LoggedCall> calls = logs.stream().flatMap(one -> one.calls.stream()).toList();
         log.accept(
-                "  read the access logs in %d ms: %d calls kept"
+                "  read the access logs in %d ms; distinct calls: %d"
                         .formatted(clockMs.getAsLong() - beganMs, calls.size()));
         Map<String, List<String>> nodesByGap = new LinkedHashMap<>();
         for (int i = 0; i < nodes.size(); i++) {

@@ -335,10 +335,11 @@ public final class Replay {
     private void noteFields(Comparison one, Answer answer) {
         JsonFields before = one.recorded().fields();
         for (String field : before.changedIn(answer.fields())) {
-            if (!GeneratedDifferences.knowsField(one.request().route(), field)) {
-                note(
-                        one,
-                        "drops or changes the field " + before.describeIn(answer.fields(), field));
+            String described = before.describeIn(answer.fields(), field);
+            // the check has named the known fields, but only the trial shows their new names
+            if (!described.equals(field)
+                    || !GeneratedDifferences.knowsField(one.request().route(), field)) {
+                note(one, "drops or changes the field " + described);
             }
         }
     }

@@ -197,6 +197,22 @@ class ReplayTest {
     }
 
     @Test
+    void aKnownFieldIsNamedAgainWithItsNewName() throws Exception {
+        for (Server server : List.of(running, trial)) {
+            String answer = server == running ? "{\"allIPs\":true}" : "{\"allIps\":true}";
+            server.http.createContext(
+                    "/v1/ns/instance/list",
+                    exchange -> {
+                        exchange.sendResponseHeaders(200, 0);
+                        exchange.getResponseBody().write(answer.getBytes(UTF_8));
+                        exchange.close();
+                    });
+        }
+
+        assertThat(compare(replayOf("/v1/ns/instance/list"), true)).contains("allIPs (now allIps)");
+    }
+
+    @Test
     void aRouteThatNoTableKnowsMustBeServedToo() throws Exception {
         running.http.createContext(
                 "/plugin",
