@@ -124,7 +124,9 @@ class ReleasedBuildIT {
         "FOURTH, LEGACY",
         "FOURTH, JRAFT",
         "FIFTH, LEGACY",
-        "FIFTH, JRAFT"
+        "FIFTH, JRAFT",
+        "SIXTH, LEGACY",
+        "SIXTH, JRAFT"
     })
     void everyGetRouteKeepsItsStatusFieldsAndMetrics(ReleasedBuild release, Home home)
             throws Exception {

@@ -39,7 +39,7 @@ final class InventoryRules {
                 List.of(
                         "back up the configurations before any hop, and replace no server by a"
                                 + " Catamaran member while its vote there is needed",
-                        "to move them to MySQL, " + DerbyRemedy.TEXT));
+                        "to reach a later release with a cluster, " + DerbyRemedy.TEXT));
     }
 
     private static Finding clients(SortedMap<String, Integer> clients) {

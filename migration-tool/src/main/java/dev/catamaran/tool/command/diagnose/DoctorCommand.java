@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
         description = {
             "Tells what is wrong with a running cluster, and what would go wrong next.",
             "",
-            "Asks the members named and everybody in their lists, Nacos servers of 1.3 to 2.5 and"
+            "Asks the members named and everybody in their lists, Nacos servers of 1.3 to 3.x and"
                 + " Catamaran members, and changes nothing. Looks at the ports, the clock and the"
                 + " logins of each Nacos server as well. Where a Catamaran member is there, its"
                 + " preflight tells which restart or listing would make a Nacos 2.0 or 2.1 server"

@@ -184,6 +184,7 @@ public final class CallerImpact {
         String route = route(call);
         return isBeforeCutoff(call, accepted)
                 || PublicRoutes.isHealthCheck(route)
+                || RouteImpact.isFallback(call)
                 || BehaviorChange.ALL.stream()
                         .filter(change -> accepted.contains(change.name()))
                         .anyMatch(change -> change.calls().matcher(call.text()).find())

@@ -39,8 +39,9 @@ record ChannelImpact(GeneratedDifferences known, Usage usage) {
                                             .add(describe(service)));
         }
         String remedy =
-                "give them a threshold from 0 to 1 and no selector, and make sure that their"
-                        + " consumers cope with the result";
+                "first make sure that their consumers cope with the new effect. Then give them a"
+                        + " threshold from 0 to 1, and remove any selector; the running servers"
+                        + " show the change at once";
         List<Finding> findings = new ArrayList<>();
         servicesByEffect.forEach(
                 (effect, services) -> {

@@ -10,6 +10,7 @@ import dev.catamaran.tool.release.ReleaseDifferences;
 import dev.catamaran.tool.upgrade.callers.LoggedCall;
 import dev.catamaran.tool.upgrade.plan.Baseline;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
+import dev.catamaran.tool.upgrade.plan.Client;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -27,6 +28,9 @@ import java.util.function.Predicate;
  */
 record RouteImpact(String from, String to, Usage usage, Set<String> named) {
     static final String REMOVED = "route-removed";
+
+    /** What the Java SDK's {@code getServerStatus} calls over HTTP. */
+    private static final String SDK_STATUS = "GET /v1/ns/operator/metrics";
 
     /** A load balancer polls a health route; a person or a start script gets a few answers. */
     private static final int POLLING_CALLS = 10;
@@ -52,7 +56,7 @@ record RouteImpact(String from, String to, Usage usage, Set<String> named) {
                                         + Plugins.LEGACY_ADAPTER
                                         + ", or move these callers to the v3 API"
                                 : ofSdks
-                                        ? "move these applications to an SDK of 2.x"
+                                        ? sdkRemedy()
                                         : PublicRoutes.replacement(route, to)
                                                 .map("have these callers use "::concat)
                                                 .orElse(
@@ -62,6 +66,12 @@ record RouteImpact(String from, String to, Usage usage, Set<String> named) {
             }
         }
         return findings;
+    }
+
+    private String sdkRemedy() {
+        return from.startsWith("1.")
+                ? "upgrade only to 2.5 first, and then move these applications to an SDK of 2.x"
+                : "move these applications to an SDK of 2.x";
     }
 
     /** A stricter route is only a note, because the log does not tell who was logged in. */
@@ -86,8 +96,26 @@ record RouteImpact(String from, String to, Usage usage, Set<String> named) {
                             "Nacos %s does not serve %s, which %s.",
                             usage.counted(), this::isRemovedWithAnyParameters)
                     .ifPresent(notes::add);
+            unloggedStatusCallers().ifPresent(notes::add);
         }
         return notes;
+    }
+
+    /** An application may ask only as it starts, which a log need not reach back to. */
+    private Optional<String> unloggedStatusCallers() {
+        List<Client> clients =
+                usage.clients().stream()
+                        .filter(client -> !client.grpc() && client.sdk().matches(TOLERANT_AGENTS))
+                        .toList();
+        boolean logged =
+                callsByRoute().stream()
+                        .anyMatch(calls -> CallerImpact.route(calls.get(0)).equals(SDK_STATUS));
+        if (clients.isEmpty() || logged || !usage.hasAdapter() || !isRemoved(SDK_STATUS)) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                "On Nacos %s, even with the adapter, getServerStatus answers DOWN in %s. Dubbo and Spring's health indicator call it."
+                        .formatted(to, String.join("; ", Client.describe(clients))));
     }
 
     List<String> unknownRoutes() {
@@ -189,7 +217,16 @@ record RouteImpact(String from, String to, Usage usage, Set<String> named) {
 
     private Collection<List<LoggedCall>> callsByRoute() {
         return usage.calls().stream()
+                .filter(call -> !isFallback(call))
                 .collect(groupingBy(CallerImpact::route, TreeMap::new, toList()))
                 .values();
+    }
+
+    /**
+     * A Java SDK with gRPC asks for the server's status over HTTP only while it is disconnected.
+     */
+    static boolean isFallback(LoggedCall call) {
+        return CallerImpact.route(call).equals(SDK_STATUS)
+                && call.userAgent().matches("Nacos-Java-Client:v[2-9].*");
     }
 }

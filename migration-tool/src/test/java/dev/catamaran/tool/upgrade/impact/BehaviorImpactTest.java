@@ -255,6 +255,15 @@ class BehaviorImpactTest {
     }
 
     @Test
+    void aJavaSdkOverHttpIsToldOfItsStatusCallWithoutALog() {
+        hasAdapter = true;
+        clients.add(Client.of("10.0.0.5", JAVA, false));
+
+        assertThat(shown("1.4.3", "2.5.2")).doesNotContain("getServerStatus");
+        assertThat(shown("1.4.3", "2.5.2", "3.2.2")).containsOnlyOnce("getServerStatus");
+    }
+
+    @Test
     void anExposedMetricThatIsRenamedIsNamedOnce() {
         metrics.add("nacos_monitor{module=naming,name=serviceCount}");
         assertThat(shown("1.4.3", "2.5.2")).isEmpty();

@@ -166,6 +166,33 @@ class CallerImpactTest {
     }
 
     @Test
+    void onlyAnSdkWithoutGrpcNeedsTheStatusRoute() {
+        hasAdapter = true;
+        askForStatus("Nacos-Java-Client:v2.5.2");
+        assertThat(findings("2.5.2", "3.2.2")).isEmpty();
+
+        askForStatus("Nacos-Java-Client:v1.4.8");
+        assertThat(findings("1.4.3", "2.5.2", "3.2.2"))
+                .singleElement()
+                .asString()
+                .contains("v1.4.8", "only to 2.5 first")
+                .doesNotContain("v2.5.2");
+    }
+
+    private void askForStatus(String userAgent) {
+        calls.add(
+                new LoggedCall(
+                        "GET",
+                        "/v1/ns/operator/metrics",
+                        Map.of(),
+                        200,
+                        "10.0.0.5",
+                        userAgent,
+                        Optional.of(SEEN),
+                        1));
+    }
+
+    @Test
     void aCorrectedCallerStopsBlockingUntilItCallsAgain() {
         call("/v1/console/namespaces", Map.of(), 1, SEEN);
         assertThat(findings("1.4.3", "2.5.2", "3.0.3"))
