@@ -545,6 +545,16 @@
   </build>
 
   <profiles>
+    <!-- The formatter's last release for Java 17 does not run on Java 25. -->
+    <profile>
+      <id>java-25</id>
+      <activation>
+        <jdk>[25,)</jdk>
+      </activation>
+      <properties>
+        <google-java-format.version>1.30.0</google-java-format.version>
+      </properties>
+    </profile>
     <!-- Lint, Error Prone and NullAway. The launcher builds without them, since they take most of the time. -->
     <profile>
       <id>checks</id>

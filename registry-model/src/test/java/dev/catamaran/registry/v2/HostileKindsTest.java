@@ -221,7 +221,6 @@ class HostileKindsTest {
                 .contains("unfolds to more than");
     }
 
-    /** The chain hangs on values that a later one of the same key replaced. */
     /** Found by fuzzing: Hessian puts the list into its message, and that never ends. */
     @Test
     void aListThatHoldsItselfBeforeBrokenBytesIsRefused() {

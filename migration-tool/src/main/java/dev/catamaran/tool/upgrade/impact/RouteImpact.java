@@ -114,7 +114,7 @@ record RouteImpact(String from, String to, Usage usage, Set<String> named) {
             return Optional.empty();
         }
         return Optional.of(
-                "On Nacos %s, even with the adapter, getServerStatus answers DOWN in %s. Dubbo and Spring's health indicator call it."
+                "On Nacos %s with the adapter, getServerStatus answers DOWN in %s. Dubbo and Spring's health indicator call it."
                         .formatted(to, String.join("; ", Client.describe(clients))));
     }
 
