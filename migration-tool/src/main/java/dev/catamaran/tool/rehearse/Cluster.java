@@ -13,7 +13,6 @@ import java.util.Optional;
 /** The members together: what they say of themselves, and what is waited for. */
 final class Cluster {
 
-    /** A member aims at 10 s; a machine under load gets more before the step fails. */
     /** A member starts beside two others and the applications, which may share two busy cores. */
     private static final long READY_LIMIT_MS = 120_000;
 
