@@ -29,9 +29,6 @@ import java.util.function.Predicate;
 record RouteImpact(String from, String to, Usage usage, Set<String> named) {
     static final String REMOVED = "route-removed";
 
-    /** What the Java SDK's {@code getServerStatus} calls over HTTP. */
-    private static final String SDK_STATUS = "GET /v1/ns/operator/metrics";
-
     /** A load balancer polls a health route; a person or a start script gets a few answers. */
     private static final int POLLING_CALLS = 10;
 
@@ -109,8 +106,14 @@ record RouteImpact(String from, String to, Usage usage, Set<String> named) {
                         .toList();
         boolean logged =
                 callsByRoute().stream()
-                        .anyMatch(calls -> CallerImpact.route(calls.get(0)).equals(SDK_STATUS));
-        if (clients.isEmpty() || logged || !usage.hasAdapter() || !isRemoved(SDK_STATUS)) {
+                        .anyMatch(
+                                calls ->
+                                        CallerImpact.route(calls.get(0))
+                                                .equals(PublicRoutes.sdkStatus()));
+        if (clients.isEmpty()
+                || logged
+                || !usage.hasAdapter()
+                || !isRemoved(PublicRoutes.sdkStatus())) {
             return Optional.empty();
         }
         return Optional.of(
@@ -226,7 +229,7 @@ record RouteImpact(String from, String to, Usage usage, Set<String> named) {
      * A Java SDK with gRPC asks for the server's status over HTTP only while it is disconnected.
      */
     static boolean isFallback(LoggedCall call) {
-        return CallerImpact.route(call).equals(SDK_STATUS)
+        return CallerImpact.route(call).equals(PublicRoutes.sdkStatus())
                 && call.userAgent().matches("Nacos-Java-Client:v[2-9].*");
     }
 }

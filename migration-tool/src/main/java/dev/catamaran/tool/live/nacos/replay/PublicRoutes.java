@@ -14,6 +14,11 @@ public final class PublicRoutes {
 
     private PublicRoutes() {}
 
+    /** What the Java SDK's {@code getServerStatus} calls over HTTP. */
+    public static String sdkStatus() {
+        return "GET /v1/ns/operator/metrics";
+    }
+
     /** No route of the console answers on both sides of a roll to 3.x. */
     public static String balancerAdvice(String target) {
         return "Nacos 3.x does not serve /v1/console/ or /v2/console/ at its main port. A load"
