@@ -22,6 +22,7 @@ jobs:
       options: --privileged --init
     env:
       LANG: C.UTF-8
+      MAVEN_OPTS: -Dmaven.repo.local=/tmp/maven-repository
     steps:
       - uses: actions/checkout@v4
         with:
@@ -31,7 +32,7 @@ jobs:
           init-shell: none
       - uses: actions/cache@v4
         with:
-          path: /root/.m2/repository
+          path: /tmp/maven-repository
           key: maven-${{ hashFiles('pom.xml', '*/pom.xml') }}
           restore-keys: maven-
       - run: |
