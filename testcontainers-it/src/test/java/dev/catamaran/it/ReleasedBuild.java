@@ -73,7 +73,16 @@ public enum ReleasedBuild {
         run(checkout, log, "tar", "-xf", tar.toString());
         // not maven.test.skip: the harness depends on the test jar of legacy-raft
         String maven = System.getProperty("catamaran.maven", "mvn");
-        run(checkout, log, maven, "-B", "-q", "-DskipTests", "-Dspotless.check.skip", "package");
+        run(
+                checkout,
+                log,
+                maven,
+                "-B",
+                "-q",
+                "-DskipTests",
+                "-Dspotless.check.skip",
+                "-Dchecks.skip",
+                "package");
     }
 
     private static void run(Path folder, Path log, String... command)
