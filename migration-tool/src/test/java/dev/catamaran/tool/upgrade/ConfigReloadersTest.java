@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A paused roll to 3.x must not leave servers of Nacos 2.2 with outdated configs. */
+/** A paused roll to 3.x must not leave servers of Nacos 2.x with outdated configs. */
 class ConfigReloadersTest {
 
     private static Simulation pausedAfterOneServer(String from, String to) {
@@ -20,7 +20,7 @@ class ConfigReloadersTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"2.2.3, 3.0.3, 2", "2.5.1, 3.0.3, 0", "2.2.3, 2.5.1, 0"})
+    @CsvSource({"2.2.3, 3.0.3, 2", "2.5.1, 3.0.3, 2", "2.2.3, 2.5.1, 0"})
     void onlyServersThatWouldMissChangesKeepAReloader(String from, String to, int reloaders) {
         assertThat(pausedAfterOneServer(from, to).cluster.settings.reloaders).hasSize(reloaders);
     }

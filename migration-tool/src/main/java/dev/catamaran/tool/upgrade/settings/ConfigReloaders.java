@@ -4,14 +4,13 @@ import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
 import dev.catamaran.tool.upgrade.plan.NodeState;
 import java.io.IOException;
-import java.util.List;
 import java.util.function.Consumer;
 
 /**
  * The background processes that keep the default namespace's configs current at servers of Nacos
- * 2.2 during a roll to 3.x. Such a server misses the changes that a 3.x server makes, and rereads
- * its database only every six hours. The driver's own reloads end when the job pauses, stops or
- * waits for a confirmation, but these processes continue.
+ * 2.x during a roll to 3.x. Such a server misses the changes that a 3.x server makes until it
+ * rereads its database: every 30 s, or before 2.3 every six hours. The driver's own reloads end
+ * when the job pauses, stops or waits for a confirmation, but these processes continue.
  */
 public final class ConfigReloaders {
 
@@ -27,14 +26,17 @@ public final class ConfigReloaders {
 
     /** Starts a reloader at each server that needs one, in place of any earlier reloader. */
     public void keepRunning(ClusterState cluster) throws InterruptedException {
-        for (String address : serversInNeed(cluster)) {
+        for (String address : cluster.where(ConfigReloaders::runsNacos2)) {
             String obstacle = switchAt(address, true);
             if (!obstacle.isEmpty()) {
+                boolean scans =
+                        cluster.node(address).runsRelease(NacosReleases::scansForConfigChanges);
                 warn.accept(
-                        ("while the driver is not running, %s will miss the changes that Nacos 3.x"
-                                        + " makes to the default namespace's configs (%s). Publish"
-                                        + " no such config while this upgrade is paused")
-                                .formatted(address, obstacle));
+                        ("while the driver is not running, %s will take up to %s to see the changes"
+                                        + " that Nacos 3.x makes to the default namespace's configs"
+                                        + " (%s). Publish no such config while this upgrade is"
+                                        + " paused")
+                                .formatted(address, scans ? "30 s" : "six hours", obstacle));
             }
         }
     }
@@ -45,7 +47,7 @@ public final class ConfigReloaders {
             keepRunning(cluster);
             return;
         }
-        for (String address : serversInNeed(cluster)) {
+        for (String address : cluster.where(ConfigReloaders::runsNacos2)) {
             // a reloader that cannot be stopped is idle, and ends with its server
             switchAt(address, false);
         }
@@ -53,11 +55,6 @@ public final class ConfigReloaders {
 
     private static boolean runsNacos2(NodeState node) {
         return node.runsRelease(release -> !NacosReleases.isNacos3(release));
-    }
-
-    private static List<String> serversInNeed(ClusterState cluster) {
-        return cluster.where(
-                node -> node.runsRelease(release -> !NacosReleases.scansForConfigChanges(release)));
     }
 
     /** Returns what has prevented the change, or an empty text. */

@@ -1,4 +1,4 @@
-# Keeps the default namespace's configs current at a server of Nacos 2.2 while Nacos 3.x is in the
+# Keeps the default namespace's configs current at a server of Nacos 2.x while Nacos 3.x is in the
 # cluster. Nacos 3.x announces their changes under the ID "public", so the server refreshes only the
 # copy under that ID. The server logs each announcement, and a background process answers it with a
 # reload. That process needs no driver, and ends with the server.
@@ -11,8 +11,8 @@ switch_reloader() {
     if [ "$2" = on ]; then
         [ -d "/proc/$1" ] || { echo result=NOT_RUNNING; return; }
         [ -r logs/config-dump.log ] || { echo result=NO_DUMP_LOG; return; }
-        request_reload "$3" "$4" 2>/dev/null || { echo result=RELOAD_REFUSED; return; }
-        setsid bash -c "$(declare -f request_reload reload_after_announcements)"'
+        request_reload "$1" "$3" "$4" 2>/dev/null || { echo result=RELOAD_REFUSED; return; }
+        setsid bash -c "$(declare -f setting_of request_reload reload_after_announcements)"'
             reload_after_announcements "$@"' "$reloader" "$1" "$3" "$4" </dev/null >/dev/null 2>&1 &
     fi
     for process in $earlier; do kill "$process" 2>/dev/null || true; done
@@ -27,20 +27,36 @@ reload_after_announcements() {
         # a rotation may have taken an announcement away
         ((size >= seen)) || seen=0 due=yes
         if [ $due = no ] && ((size > seen)) &&
-            tail -c "+$((seen + 1))" $log | grep -qa 'add task\. groupKey=[^,]*+public,'; then
+            tail -c "+$((seen + 1))" $log | grep -qaE 'add (formal )?task\. groupKey=[^,]*\+public(,|$)'; then
             due=yes
         fi
         seen=$size
-        if [ $due = yes ] && request_reload "$2" "$3"; then due=no; fi
+        if [ $due = yes ] && request_reload "$@"; then due=no; fi
         sleep 1
     done
 }
 
-# request_reload HOST:PORT CONTEXT-PATH: Nacos 2.2 asks for no credentials at this route.
+# request_reload PID HOST:PORT CONTEXT-PATH: from Nacos 2.3 on, this route needs credentials. So the
+# request has those of a peer, which never leave this shell and the server's own machine.
 request_reload() {
-    local host=${1%:*} status
+    local host=${2%:*} key identity='' status
+    key=$(setting_of "$1" nacos.core.auth.server.identity.key)
+    [ -z "$key" ] || identity="$key: $(setting_of "$1" nacos.core.auth.server.identity.value)"$'\r\n'
     {
-        printf 'POST %s/v1/cs/ops/localCache HTTP/1.0\r\nContent-Length: 0\r\n\r\n' "$2" >&3
+        printf 'POST %s/v1/cs/ops/localCache HTTP/1.0\r\nUser-Agent: Nacos-Server:reloader\r\n%sContent-Length: 0\r\n\r\n' "$3" "$identity" >&3
         read -rt 10 _ status _ <&3
-    } 3<>"/dev/tcp/${host//[][]/}/${1##*:}" && [ "$status" = 200 ]
+    } 3<>"/dev/tcp/${host//[][]/}/${2##*:}" && [ "$status" = 200 ]
+}
+
+# setting_of PID KEY: an option overrides the file, in which the images refer to a variable.
+setting_of() {
+    local value reference='^\$\{([A-Z_]+):?(.*)\}$'
+    value=$({
+        sed -nE "s/^[[:space:]]*$2[[:space:]]*[=:][[:space:]]*//p" conf/application.properties | tr -d '\r' | grep ''
+        tr '\0' '\n' <"/proc/$1/cmdline" | sed -nE "s/^(-D|--)$2=//p"
+    } 2>/dev/null | tail -n 1) || true
+    if [[ $value =~ $reference ]]; then
+        value=$(tr '\0' '\n' <"/proc/$1/environ" | sed -n "s/^${BASH_REMATCH[1]}=//p" | grep .) || value=${BASH_REMATCH[2]}
+    fi
+    printf %s "$value"
 }

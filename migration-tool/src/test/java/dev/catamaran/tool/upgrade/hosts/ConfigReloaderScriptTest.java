@@ -17,8 +17,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** Runs {@code reload-configs.sh} beside a stand-in for a server of Nacos 2.2. */
+/** Runs {@code reload-configs.sh} beside a stand-in for a server of Nacos 2.x. */
 class ConfigReloaderScriptTest {
 
     private static final String BASH = System.getenv().getOrDefault("TEST_BASH", "bash");
@@ -30,6 +32,7 @@ class ConfigReloaderScriptTest {
     @TempDir Path home;
     private final AtomicInteger reloads = new AtomicInteger();
     private final AtomicInteger status = new AtomicInteger(200);
+    private volatile String identity = "";
     private Path log;
     private Process server;
     private HttpServer http;
@@ -39,11 +42,15 @@ class ConfigReloaderScriptTest {
         log = Files.createDirectory(home.resolve("logs")).resolve("config-dump.log");
         Files.writeString(log, "started\n");
         Files.writeString(home.resolve("node.sh"), HostAction.scripts("in-place"));
-        server = new ProcessBuilder("bash", "-c", "read", "java", "-Dnacos.home=" + home).start();
+        ProcessBuilder nacos =
+                new ProcessBuilder("bash", "-c", "read", "java", "-Dnacos.home=" + home);
+        nacos.environment().put("NACOS_AUTH_IDENTITY_VALUE", "from a variable");
+        server = nacos.start();
         http = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         http.createContext(
                 "/nacos/v1/cs/ops/localCache",
                 call -> {
+                    identity = String.valueOf(call.getRequestHeaders().getFirst("peer"));
                     reloads.incrementAndGet();
                     call.sendResponseHeaders(status.get(), -1);
                     call.close();
@@ -92,6 +99,27 @@ class ConfigReloaderScriptTest {
         assertThat(aReloaderRuns()).isTrue();
         server.destroyForcibly().waitFor();
         await().until(() -> !aReloaderRuns());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "a$(b)%s=c, a$(b)%s=c",
+        "${NACOS_AUTH_IDENTITY_VALUE:}, from a variable",
+        "${UNSET:the default}, the default"
+    })
+    void aLaterReleaseIsCalledWithItsServerIdentity(String setting, String sent) throws Exception {
+        Files.writeString(
+                Files.createDirectory(home.resolve("conf")).resolve("application.properties"),
+                "nacos.core.auth.server.identity.value=earlier\r\n"
+                        + "nacos.core.auth.server.identity.key = peer\r\n"
+                        + ("nacos.core.auth.server.identity.value=" + setting));
+        assertThat(switchReloader("on")).isEqualTo("RELOADED");
+        await().until(() -> reloads.get() == 2);
+
+        Files.writeString(log, "INFO [dump] add formal task. groupKey=a+G+public\n", APPEND);
+
+        await().until(() -> reloads.get() == 3);
+        assertThat(identity).isEqualTo(sent);
     }
 
     @Test
