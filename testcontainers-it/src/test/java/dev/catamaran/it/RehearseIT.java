@@ -57,10 +57,12 @@ class RehearseIT {
         UnpackedRelease release = UnpackedRelease.in(folder).readOnly();
         Path page = release.userHome().resolve("report.html");
 
-        int exit =
-                run(
-                        release.verb(
-                                "rehearse", "--json", "--dwell", "1", "--report", page.toString()));
+        ProcessBuilder rehearse =
+                release.verb("rehearse", "--json", "--dwell", "1", "--report", page.toString());
+        // a member that inherited this variable would refuse to start
+        rehearse.environment().put("CATAMARAN_NO_SUCH_SETTING", "1");
+
+        int exit = run(rehearse);
 
         assertThat(exit).as("%s%n%s", read("err"), read("out")).isZero();
         JsonNode report = JsonMapper.shared().readTree(read("out"));

@@ -50,11 +50,13 @@ public final class MemberProcess {
         Path console = console();
         Files.createDirectories(home.resolve("logs"));
         starts.incrementAndGet();
-        process =
+        ProcessBuilder builder =
                 new ProcessBuilder(command)
                         .redirectErrorStream(true)
-                        .redirectOutput(ProcessBuilder.Redirect.appendTo(console.toFile()))
-                        .start();
+                        .redirectOutput(ProcessBuilder.Redirect.appendTo(console.toFile()));
+        // the operator's variables could point a rehearsal's member at a production cluster
+        builder.environment().keySet().removeIf(name -> name.startsWith("CATAMARAN_"));
+        process = builder.start();
     }
 
     /** Ends it as a power cut would ({@code kill -9}) and waits until it is gone. */
