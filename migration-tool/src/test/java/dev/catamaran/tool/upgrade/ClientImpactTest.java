@@ -3,6 +3,7 @@ package dev.catamaran.tool.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.catamaran.tool.upgrade.driver.Driver.Result;
+import dev.catamaran.tool.upgrade.plan.Client;
 import dev.catamaran.tool.upgrade.plan.Software;
 import dev.catamaran.tool.upgrade.report.UpgradeReport;
 import dev.catamaran.tool.upgrade.watch.Event;
@@ -114,6 +115,23 @@ class ClientImpactTest {
                         "] back-to-mirroring");
         assertThat(run.timeline).noneMatch(event -> event.kind() == Event.Kind.HARM);
         assertThat(summary(run, result)).contains("lacked no instance", "no server answered for");
+    }
+
+    @Test
+    void theCheckNamesTheClientsThatPassThePacketFilter() {
+        Simulation run = SwapTest.cluster(1, "2.3.2", "2.5.1");
+        run.cluster.swaps.clients =
+                List.of(
+                        Client.of("10.0.0.2", "Nacos-Java-Client:v1.4.7", false),
+                        Client.of("10.0.0.3", "Nacos-Java-Client:v2.5.2", true),
+                        Client.of("10.1.1.1", "Nacos-Java-Client:v1.4.7", false));
+        run.upgrade();
+        assertThat(run.timeline)
+                .extracting(Event::text)
+                .filteredOn(text -> text.contains("pass its packet filter"))
+                .singleElement()
+                .asString()
+                .endsWith("Nacos-Java-Client 1.4.7 over HTTP at 1 address: 10.0.0.2.");
     }
 
     @Test

@@ -131,7 +131,7 @@ public record UpgradeCheck(Observer observer, Platform platform) {
                                 accessLog.identify(
                                         observer.cluster().clients(observer.file().addresses()),
                                         providers));
-                result = result.and(describe(listed.get()));
+                result = result.and(describe(listed.get())).withNotes(unfiltered(listed.get()));
             } catch (IOException e) {
                 String note = "the clients, which cannot be listed: " + e.getMessage();
                 result = result.withNotes(List.of(CheckResult.NOT_COMPARED + note));
@@ -269,6 +269,22 @@ public record UpgradeCheck(Observer observer, Platform platform) {
     private static CheckResult describe(List<Client> clients) {
         List<String> notes = Client.describe(clients).stream().map("Clients: "::concat).toList();
         return new CheckResult(List.of(), notes, clients, List.of(), false, Map.of());
+    }
+
+    /** The packet filter must admit a server's peers, and knows them only by their addresses. */
+    private List<String> unfiltered(List<Client> clients) {
+        List<Client> local =
+                clients.stream()
+                        .filter(client -> !client.grpc() && client.runsBeside(observer.addresses()))
+                        .toList();
+        String note =
+                "Clients on a server's own machine pass its packet filter, and can get incomplete"
+                        + " lists in the server's first seconds: %s.";
+        return local.isEmpty() || !observer.file().packetFilter()
+                ? List.of()
+                : List.of(
+                        CheckResult.CALLERS
+                                + note.formatted(String.join("; ", Client.describe(local))));
     }
 
     /** The last of the releases is the target of the second job, if that is known. */

@@ -56,13 +56,15 @@ public final class CheckText {
     public static List<String> findings(List<Finding> findings) {
         Map<String, List<String>> byRemedy = new LinkedHashMap<>();
         for (Finding finding : findings.stream().distinct().toList()) {
-            // several checks notice a cluster on Derby, and each wraps the remedy in its own words
-            String remedy =
-                    finding.text().contains(DerbyRemedy.TEXT)
-                            ? derbyRemedy(findings)
-                            : finding.remedy();
-            byRemedy.computeIfAbsent(remedy, first -> new ArrayList<>())
-                    .add("  " + finding.problem().replace("; " + DerbyRemedy.TEXT, ""));
+            // several checks notice a cluster on Derby at each server, so the first one is enough
+            boolean isDerby = finding.text().contains(DerbyRemedy.TEXT);
+            List<String> problems =
+                    byRemedy.computeIfAbsent(
+                            isDerby ? derbyRemedy(findings) : finding.remedy(),
+                            first -> new ArrayList<>());
+            if (!isDerby || problems.isEmpty()) {
+                problems.add("  " + finding.problem().replace("; " + DerbyRemedy.TEXT, ""));
+            }
         }
         List<String> lines = new ArrayList<>();
         byRemedy.forEach(

@@ -1,6 +1,7 @@
 package dev.catamaran.tool.upgrade.plan;
 
 import dev.catamaran.registry.settings.SavedText;
+import dev.catamaran.tool.model.Member;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -27,6 +28,14 @@ public record Client(String address, String sdk, String version, boolean grpc) {
                 parts[0].isEmpty() ? UNKNOWN : parts[0],
                 parts.length == 2 ? parts[1] : "",
                 grpc);
+    }
+
+    /** Whether it runs on the machine of one of these servers. */
+    public boolean runsBeside(List<String> servers) {
+        return address.equals("127.0.0.1")
+                || servers.stream()
+                        .flatMap(server -> Member.parse(server).stream())
+                        .anyMatch(server -> server.host().equals(address));
     }
 
     /** One line for each SDK and version, with its addresses. */

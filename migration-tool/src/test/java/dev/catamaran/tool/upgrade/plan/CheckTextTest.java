@@ -46,7 +46,7 @@ class CheckTextTest {
     }
 
     @Test
-    void aClusterOnDerbyGetsItsRemedyOnce() {
+    void aClusterOnDerbyIsRefusedOnce() {
         List<Finding> findings = new ArrayList<>();
         for (String node : List.of("a", "b", "c")) {
             findings.add(
@@ -67,8 +67,10 @@ class CheckTextTest {
         assertThat(String.join("\n", CheckText.findings(findings)))
                 .containsOnlyOnce(DerbyRemedy.TEXT)
                 .containsOnlyOnce("free 1 GB")
+                .containsOnlyOnce("no-way")
+                .doesNotContain("embedded-derby at")
                 .containsSubsequence(
-                        "embedded-derby at c", "Do: ", "disk at a", "disk at c", "Do: free");
+                        "no-way: a: embedded", "Do: ", "disk at a", "disk at c", "Do: free");
     }
 
     @Test
