@@ -18,8 +18,8 @@ import dev.catamaran.tool.live.nacos.LiveServer;
 import dev.catamaran.tool.live.nacos.ServerApi;
 import dev.catamaran.tool.live.nacos.ServerKind;
 import dev.catamaran.tool.live.nacos.replay.MetricNames;
-import dev.catamaran.tool.live.nacos.replay.Pushes;
-import dev.catamaran.tool.live.nacos.replay.ServiceCopy;
+import dev.catamaran.tool.live.nacos.replay.PushProbe;
+import dev.catamaran.tool.live.nacos.replay.ServiceSettingsProbe;
 import dev.catamaran.tool.upgrade.Ticker;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -106,13 +106,15 @@ class GeneratedChannelsIT {
                 .atMost(Duration.ofMinutes(1))
                 .until(() -> new ServerApi(server::probe, kind).isReady());
         Map<String, String> cells = settings(server, kind);
-        Pushes pushes = new Pushes(server, kind, GROUP);
+        PushProbe pushes = new PushProbe(server, kind, GROUP);
         for (String sdk : SDKS) {
-            cells.put("push " + Pushes.udp(sdk), cell(pushes.arrive(Pushes.udp(sdk + ":v1.4.2"))));
+            cells.put(
+                    "push " + PushProbe.udp(sdk),
+                    cell(pushes.arrive(PushProbe.udp(sdk + ":v1.4.2"))));
         }
-        cells.put("push " + Pushes.LONG_POLL, cell(pushes.arrive(Pushes.LONG_POLL)));
+        cells.put("push " + PushProbe.LONG_POLL, cell(pushes.arrive(PushProbe.LONG_POLL)));
         if (!release.startsWith("1.")) {
-            cells.put("push " + Pushes.GRPC, cell(pushes.arrive(Pushes.GRPC)));
+            cells.put("push " + PushProbe.GRPC, cell(pushes.arrive(PushProbe.GRPC)));
         }
         // Nacos registers some gauges only when a task that runs every 30 s first sets them
         Ticker.SYSTEM.pause(Duration.ofSeconds(35));
@@ -124,7 +126,7 @@ class GeneratedChannelsIT {
     private static Map<String, String> settings(LiveServer server, ServerKind kind)
             throws IOException, InterruptedException {
         Map<String, String> cells = new HashMap<>();
-        for (float threshold : ServiceCopy.THRESHOLDS) {
+        for (float threshold : ServiceSettingsProbe.THRESHOLDS) {
             for (Selector selector : SELECTORS) {
                 ServiceRecord settings =
                         new ServiceRecord(
@@ -133,11 +135,12 @@ class GeneratedChannelsIT {
                                 new TreeMap<>(),
                                 selector,
                                 LegacyExtras.NONE);
-                try (ServiceCopy copy = new ServiceCopy(server, kind, GROUP, settings)) {
+                try (ServiceSettingsProbe copy =
+                        new ServiceSettingsProbe(server, kind, GROUP, settings)) {
                     copy.write();
                     // there is no condition to await, since the next answer is what is measured
                     Ticker.SYSTEM.pause(Duration.ofMillis(1500));
-                    cells.put("setting " + ServiceCopy.rowOf(settings), copy.served());
+                    cells.put("setting " + ServiceSettingsProbe.rowOf(settings), copy.served());
                 } catch (IOException e) {
                     // Nacos 1.3 can parse no label expression, so no service there has one
                     assertThat(e).hasMessageContaining("parse expression failed");

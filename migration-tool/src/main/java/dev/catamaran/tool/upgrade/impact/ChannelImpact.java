@@ -2,9 +2,9 @@ package dev.catamaran.tool.upgrade.impact;
 
 import dev.catamaran.registry.records.ServiceRecord;
 import dev.catamaran.tool.live.nacos.replay.MetricNames;
-import dev.catamaran.tool.live.nacos.replay.Pushes;
+import dev.catamaran.tool.live.nacos.replay.PushProbe;
 import dev.catamaran.tool.live.nacos.replay.ReadRequest;
-import dev.catamaran.tool.live.nacos.replay.ServiceCopy;
+import dev.catamaran.tool.live.nacos.replay.ServiceSettingsProbe;
 import dev.catamaran.tool.release.GeneratedDifferences;
 import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.upgrade.callers.LoggedCall;
@@ -30,8 +30,8 @@ record ChannelImpact(GeneratedDifferences known, Usage usage) {
     List<Finding> findings() {
         Map<String, List<String>> servicesByEffect = new TreeMap<>();
         for (ServiceRecord service : usage.services()) {
-            known.change("setting", ServiceCopy.rowOf(service))
-                    .map(change -> ServiceCopy.describe(change.before(), change.after()))
+            known.change("setting", ServiceSettingsProbe.rowOf(service))
+                    .map(change -> ServiceSettingsProbe.describe(change.before(), change.after()))
                     .ifPresent(
                             effect ->
                                     servicesByEffect
@@ -76,7 +76,7 @@ record ChannelImpact(GeneratedDifferences known, Usage usage) {
                                 usage.clients().stream().filter(client -> !client.grpc()))
                         .filter(
                                 client ->
-                                        known.change("push", Pushes.udp(client.sdk()))
+                                        known.change("push", PushProbe.udp(client.sdk()))
                                                 .filter(change -> change.after().equals("no"))
                                                 .isPresent())
                         .toList();

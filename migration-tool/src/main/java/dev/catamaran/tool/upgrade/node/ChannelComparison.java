@@ -10,8 +10,8 @@ import dev.catamaran.tool.live.nacos.ServerApi;
 import dev.catamaran.tool.live.nacos.ServerKind;
 import dev.catamaran.tool.live.nacos.ServerReply;
 import dev.catamaran.tool.live.nacos.replay.MetricNames;
-import dev.catamaran.tool.live.nacos.replay.Pushes;
-import dev.catamaran.tool.live.nacos.replay.ServiceCopy;
+import dev.catamaran.tool.live.nacos.replay.PushProbe;
+import dev.catamaran.tool.live.nacos.replay.ServiceSettingsProbe;
 import dev.catamaran.tool.release.GeneratedDifferences;
 import dev.catamaran.tool.upgrade.Canary;
 import dev.catamaran.tool.upgrade.Ticker;
@@ -42,11 +42,11 @@ record ChannelComparison(Side running, Side trial, GeneratedDifferences known, T
     /** One of the two servers. */
     record Side(LiveServer server, ServerKind kind) {
         boolean pushes(String channel) throws IOException {
-            return new Pushes(server, kind, Canary.GROUP).arrive(channel);
+            return new PushProbe(server, kind, Canary.GROUP).arrive(channel);
         }
 
-        ServiceCopy copy(ServiceRecord settings) {
-            return new ServiceCopy(server, kind, Canary.GROUP, settings);
+        ServiceSettingsProbe copy(ServiceRecord settings) {
+            return new ServiceSettingsProbe(server, kind, Canary.GROUP, settings);
         }
     }
 
@@ -70,7 +70,7 @@ record ChannelComparison(Side running, Side trial, GeneratedDifferences known, T
                 continue;
             }
             String loss = "a change does not reach a subscriber by %s".formatted(channel);
-            if (isLost && Pushes.isUdp(channel)) {
+            if (isLost && PushProbe.isUdp(channel)) {
                 lines.add(DIFFERS + loss + ", which then learns of it at its next poll.");
             } else if (isLost) {
                 throw new Replay.AnswersDifferException(
@@ -89,7 +89,7 @@ record ChannelComparison(Side running, Side trial, GeneratedDifferences known, T
                     one.protectThreshold() == 0
                             && one.selector() instanceof Selector.None
                             && one.metadata().isEmpty();
-            if (!isDefault && known.change("setting", ServiceCopy.rowOf(one)).isEmpty()) {
+            if (!isDefault && known.change("setting", ServiceSettingsProbe.rowOf(one)).isEmpty()) {
                 List<Object> form =
                         List.of(one.protectThreshold(), one.selector(), one.metadata().keySet());
                 alike.computeIfAbsent(form, first -> new ArrayList<>()).add(one);
@@ -126,8 +126,8 @@ record ChannelComparison(Side running, Side trial, GeneratedDifferences known, T
 
     private Optional<String> difference(ServiceRecord settings)
             throws IOException, InterruptedException {
-        try (ServiceCopy old = running.copy(settings);
-                ServiceCopy next = trial.copy(settings)) {
+        try (ServiceSettingsProbe old = running.copy(settings);
+                ServiceSettingsProbe next = trial.copy(settings)) {
             for (int round = 1; ; round++) {
                 old.write();
                 next.write();
@@ -137,7 +137,7 @@ record ChannelComparison(Side running, Side trial, GeneratedDifferences known, T
                 if (before.equals(after)) {
                     return Optional.empty();
                 } else if (round == MAX_ROUNDS) {
-                    return Optional.of(ServiceCopy.describe(before, after));
+                    return Optional.of(ServiceSettingsProbe.describe(before, after));
                 }
             }
         }

@@ -10,7 +10,7 @@ import dev.catamaran.tool.live.nacos.Instances;
 import dev.catamaran.tool.live.nacos.LiveServer;
 import dev.catamaran.tool.live.nacos.Namespaces;
 import dev.catamaran.tool.live.nacos.ServerApi;
-import dev.catamaran.tool.live.nacos.replay.Pushes;
+import dev.catamaran.tool.live.nacos.replay.PushProbe;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.model.config.ConfigKey;
 import dev.catamaran.tool.release.GeneratedDifferences;
@@ -136,11 +136,11 @@ public record TrialComparison(
         String release = release(from);
         List<String> channels = new ArrayList<>();
         if (Replay.servesV1(to.server(), to.kind())) {
-            channels.add(Pushes.LONG_POLL);
-            subscribers.forEach(agent -> channels.add(Pushes.udp(agent)));
+            channels.add(PushProbe.LONG_POLL);
+            subscribers.forEach(agent -> channels.add(PushProbe.udp(agent)));
         }
         if (!release.startsWith("1.")) {
-            channels.add(Pushes.GRPC);
+            channels.add(PushProbe.GRPC);
         }
         ChannelComparison comparison =
                 new ChannelComparison(

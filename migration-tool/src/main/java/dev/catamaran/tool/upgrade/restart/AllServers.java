@@ -185,7 +185,7 @@ final class AllServers {
         restart.watcher()
                 .alarm()
                 .follow(server.start(), observer.addresses().toArray(String[]::new));
-        RepeatedElection election = new RepeatedElection(restart);
+        DerbyLeaderMove election = new DerbyLeaderMove(restart);
         observer.await(
                 "every server to answer",
                 observer.file().times().start(),
@@ -193,7 +193,7 @@ final class AllServers {
     }
 
     private static List<String> silent(
-            Restart restart, ManagedServer server, RepeatedElection election)
+            Restart restart, ManagedServer server, DerbyLeaderMove election)
             throws IOException, InterruptedException {
         if (!restart.barrier().closedNodes().containsAll(restart.observer().addresses())) {
             restart.barrier().renew();

@@ -20,7 +20,7 @@ import java.util.UUID;
  * Two services with the settings of another: one has a healthy and a dead instance, and the other
  * only a dead one. What consumers get from them shows the effect of those settings.
  */
-public final class ServiceCopy implements AutoCloseable {
+public final class ServiceSettingsProbe implements AutoCloseable {
     /** The thresholds that the generated table has. Each stands for those up to the next. */
     public static final List<Float> THRESHOLDS = List.of(-1f, 0f, 0.1f, 0.5f, 1f);
 
@@ -34,7 +34,8 @@ public final class ServiceCopy implements AutoCloseable {
     private final List<InstanceRecord> members;
 
     /** Calls no server yet. The services will be in this group. */
-    public ServiceCopy(LiveServer server, ServerKind kind, String group, ServiceRecord settings) {
+    public ServiceSettingsProbe(
+            LiveServer server, ServerKind kind, String group, ServiceRecord settings) {
         this.settings = settings;
         this.instances = new Instances(server::once, kind);
         this.writer = new RegistryWriter(server, kind);

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * EmbeddedDumpService} waits for the next announcement of a leader, even if the server already
  * knows one, and the server opens its HTTP port only afterwards.
  */
-final class RepeatedElection {
+final class DerbyLeaderMove {
 
     private static final long INTERVAL_MS = 15_000;
 
@@ -21,7 +21,7 @@ final class RepeatedElection {
     private final Restart restart;
     private long dueAtMs = Long.MAX_VALUE;
 
-    RepeatedElection(Restart restart) {
+    DerbyLeaderMove(Restart restart) {
         this.restart = restart;
     }
 

@@ -36,7 +36,7 @@ import java.util.zip.GZIPInputStream;
  *
  * @param group of the services and configs that it creates, and removes again
  */
-public record Pushes(LiveServer server, ServerKind kind, String group) {
+public record PushProbe(LiveServer server, ServerKind kind, String group) {
     public static final String LONG_POLL = "long-poll";
     public static final String GRPC = "grpc";
 
