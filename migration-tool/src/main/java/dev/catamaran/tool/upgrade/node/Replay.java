@@ -133,11 +133,15 @@ public final class Replay {
         Predicate<ConfigKey> isPlain =
                 key -> key.namespace().isEmpty() && !ContentKey.isEncrypted(key);
         Predicate<ConfigKey> isOther = isPlain.or(ContentKey::isEncrypted).negate();
+        // a logged read of the same config says more, because it names the caller
+        List<ReadRequest> logged = sample.reads().stream().map(Read::request).toList();
+        List<ConfigKey> unlogged =
+                configs.stream().filter(key -> !logged.contains(ReadRequest.of(key))).toList();
         this.stored =
                 Stream.of(
                                 some(configs, ContentKey::isEncrypted, encrypted),
-                                some(configs, isPlain, "a config of the default namespace"),
-                                some(configs, isOther, "a stored config"))
+                                some(unlogged, isPlain, "a config of the default namespace"),
+                                some(unlogged, isOther, "a stored config"))
                         .flatMap(reads -> reads)
                         .toList();
         sample.reads().forEach(read -> skippedRoutes.add(read.request().route()));

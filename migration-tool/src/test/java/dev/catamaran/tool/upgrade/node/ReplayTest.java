@@ -121,6 +121,17 @@ class ReplayTest {
     }
 
     @Test
+    void aStoredConfigThatALoggedCallReadsIsReplayedOnce() throws Exception {
+        ConfigKey key = new ConfigKey("shop", "G", "a");
+        ReadSample sample =
+                new ReadSample(List.of(new ReadSample.Read(ReadRequest.of(key), "called by b")));
+        Replay replay = new Replay(running.client, sample, List.of(key), new VirtualTime());
+
+        assertThatThrownBy(() -> compare(replay, true))
+                .hasMessageContainingAll("called by b", "1 of 1 reads differ");
+    }
+
+    @Test
     void ciphertextIsRefusedThoughNoLogHasTheRead() {
         running.configs.put("cipher-aes-db", "hunter2");
         trial.configs.putAll(Map.of("a", "one", "cipher-aes-db", "2retnuh"));
