@@ -29,7 +29,8 @@ class HostileSizesTest {
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
         assertThat(process.waitFor()).as(output).isZero();
-        List<String> lines = output.lines().toList();
+        // Java 25 warns of Hessian's use of Unsafe
+        List<String> lines = output.lines().filter(line -> !line.startsWith("WARNING: ")).toList();
         assertThat(lines).last().isEqualTo("honest: read 150000");
         assertThat(lines.subList(0, lines.size() - 1))
                 .allMatch(line -> line.contains(": refused, "));
