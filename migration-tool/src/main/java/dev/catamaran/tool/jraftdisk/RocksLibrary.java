@@ -5,8 +5,12 @@ import static java.util.Objects.requireNonNull;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -23,6 +27,16 @@ public record RocksLibrary(Path jar, RocksVersion version, String source) {
     private static final Pattern NAME = Pattern.compile("rocksdbjni-([0-9.]+)\\.jar");
     private static final String ENGINE = RocksDoor.class.getPackageName() + ".engine.RocksEngine";
 
+    /** The engine of each jar. Every load unpacks another copy of the native library. */
+    private static final Map<Path, LoadedRocks> LOADED = new HashMap<>();
+
+    /**
+     * Keeps every class loader alive, because the JVM unloads a native library with its loader.
+     * Copies of RocksDB share static data, which points into the copy that initialized it, so
+     * unloading one copy crashes the others.
+     */
+    private static final Set<EngineLoader> PINNED = ConcurrentHashMap.newKeySet();
+
     public RocksLibrary {
         requireNonNull(jar, "jar is null");
         requireNonNull(version, "version is null");
@@ -36,7 +50,7 @@ public record RocksLibrary(Path jar, RocksVersion version, String source) {
     }
 
     /**
-     * Loads the library. Takes about 0.2 s and stays loaded until the process ends.
+     * Loads the library. Takes about 0.2 s the first time, and stays loaded until the process ends.
      *
      * <p>If the temporary folder is mounted noexec, the native library is unpacked beside the jar.
      *
@@ -48,6 +62,17 @@ public record RocksLibrary(Path jar, RocksVersion version, String source) {
 
     /** As {@link #load()}, with more folders to try for the native library. */
     LoadedRocks load(List<Path> fallbacks) throws IOException {
+        synchronized (RocksLibrary.class) {
+            LoadedRocks loaded = LOADED.get(jar);
+            if (loaded == null) {
+                loaded = loadAnywhere(fallbacks);
+                LOADED.put(jar, loaded);
+            }
+            return loaded;
+        }
+    }
+
+    private LoadedRocks loadAnywhere(List<Path> fallbacks) throws IOException {
         try {
             return new LoadedRocks(load(ENGINE, RocksDoor.class), version);
         } catch (IOException failure) {
@@ -89,6 +114,7 @@ public record RocksLibrary(Path jar, RocksVersion version, String source) {
     private <T> T instantiate(String engine, Factory<T> factory) throws IOException {
         EngineLoader loader =
                 new EngineLoader(jar.toUri().toURL(), RocksDoor.class.getClassLoader());
+        PINNED.add(loader);
         try {
             return factory.create(Class.forName(engine, true, loader));
         } catch (ReflectiveOperationException | LinkageError e) {
