@@ -48,15 +48,18 @@ request_reload() {
     } 3<>"/dev/tcp/${host//[][]/}/${2##*:}" && [ "$status" = 200 ]
 }
 
-# setting_of PID KEY: an option overrides the file, in which the images refer to a variable.
+# setting_of PID KEY: a later source overrides an earlier one. A value may refer to another
+# setting or to a variable, as ${NAME:DEFAULT}.
 setting_of() {
-    local value reference='^\$\{([A-Z_]+):?(.*)\}$'
+    local value reference='^\$\{([A-Za-z0-9_.-]+):?(.*)\}$'
     value=$({
-        sed -nE "s/^[[:space:]]*$2[[:space:]]*[=:][[:space:]]*//p" conf/application.properties | tr -d '\r' | grep ''
+        sed -nE "s/^[[:space:]]*$2[[:space:]]*[=:][[:space:]]*//p" conf/application.properties | tr -d '\r' | grep '' || true
+        tr '\0' '\n' <"/proc/$1/environ" | sed -n "s/^$2=//p"
         tr '\0' '\n' <"/proc/$1/cmdline" | sed -nE "s/^(-D|--)$2=//p"
+        tr '\0' '\n' <"/proc/$1/environ" | sed -nE "s/^SPRING_APPLICATION_JSON=.*\"$2\" *: *\"([^\"]*)\".*/\1/p"
     } 2>/dev/null | tail -n 1) || true
-    if [[ $value =~ $reference ]]; then
-        value=$(tr '\0' '\n' <"/proc/$1/environ" | sed -n "s/^${BASH_REMATCH[1]}=//p" | grep .) || value=${BASH_REMATCH[2]}
-    fi
+    while [[ $value =~ $reference ]]; do
+        value=$(setting_of "$1" "${BASH_REMATCH[1]}" | grep .) || value=${BASH_REMATCH[2]}
+    done
     printf %s "$value"
 }

@@ -1,17 +1,21 @@
 package dev.catamaran.tool.upgrade.hosts;
 
+import static dev.catamaran.tool.upgrade.settings.SecuritySettings.IDENTITY;
 import static java.nio.file.StandardOpenOption.APPEND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.catamaran.tool.upgrade.process.CommandProcess;
+import dev.catamaran.tool.upgrade.settings.SecuritySettings;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -42,10 +46,7 @@ class ConfigReloaderScriptTest {
         log = Files.createDirectory(home.resolve("logs")).resolve("config-dump.log");
         Files.writeString(log, "started\n");
         Files.writeString(home.resolve("node.sh"), HostAction.scripts("in-place"));
-        ProcessBuilder nacos =
-                new ProcessBuilder("bash", "-c", "read", "java", "-Dnacos.home=" + home);
-        nacos.environment().put("NACOS_AUTH_IDENTITY_VALUE", "from a variable");
-        server = nacos.start();
+        startServer(Map.of("NACOS_AUTH_IDENTITY_VALUE", "from a variable"));
         http = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         http.createContext(
                 "/nacos/v1/cs/ops/localCache",
@@ -56,6 +57,13 @@ class ConfigReloaderScriptTest {
                     call.close();
                 });
         http.start();
+    }
+
+    private void startServer(Map<String, String> variables) throws IOException {
+        ProcessBuilder nacos =
+                new ProcessBuilder("bash", "-c", "read", "java", "-Dnacos.home=" + home);
+        nacos.environment().putAll(variables);
+        server = nacos.start();
     }
 
     @AfterEach
@@ -120,6 +128,21 @@ class ConfigReloaderScriptTest {
 
         await().until(() -> reloads.get() == 3);
         assertThat(identity).isEqualTo(sent);
+    }
+
+    @Test
+    void theIdentityThatSecureGaveAContainerOverridesItsFile() throws Exception {
+        Files.writeString(
+                Files.createDirectory(home.resolve("conf")).resolve("application.properties"),
+                "nacos.core.auth.server.identity.key=peer\n" + IDENTITY + "=published\n");
+        server.destroyForcibly().waitFor();
+        startServer(
+                SecuritySettings.set(
+                        Map.of("SPRING_APPLICATION_JSON", "{}"), Map.of(IDENTITY, "a new one")));
+
+        assertThat(switchReloader("on")).isEqualTo("RELOADED");
+
+        assertThat(identity).isEqualTo("a new one");
     }
 
     @Test
