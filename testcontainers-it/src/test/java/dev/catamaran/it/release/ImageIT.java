@@ -68,7 +68,17 @@ class ImageIT {
                                 "testcontainers-it/src/main/resources/dev/catamaran/it/server/java-image.sh")
                         .toString());
         base.addAll(List.of(System.getProperty("java.home"), BASE, "/bin/sh"));
-        Stream.of("curl", "dirname", "env", "grep", "hostname", "ln", "readlink", "sed")
+        Stream.of(
+                        "curl",
+                        "dirname",
+                        "env",
+                        "grep",
+                        "hostname",
+                        "ip",
+                        "ln",
+                        "nft",
+                        "readlink",
+                        "sed")
                 .forEach(name -> base.add(UnpackedRelease.program(name).toString()));
         Output.of(new ProcessBuilder(base)).succeeded();
         Output.of(
