@@ -188,7 +188,8 @@ public final class NacosTables {
                                     "(3)",
                                     varchar("gray_name", 128, REQUIRED),
                                     column("gray_rule", "text", REQUIRED),
-                                    DATA_KEY),
+                                    // allows NULL, unlike Nacos's own table: see TagMigrationFix
+                                    varchar("encrypted_data_key", 1024, EMPTY).since(ENCRYPTION)),
                             KEY_NAMES + " gray_name",
                             "data_id gmt_modified",
                             "gmt_modified"),

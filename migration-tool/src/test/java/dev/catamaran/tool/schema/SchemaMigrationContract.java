@@ -363,6 +363,12 @@ abstract class SchemaMigrationContract {
                         + "INSERT INTO config_info_tag (data_id, group_id, tag_id, content) VALUES"
                         + " ('a', 'G', 't', 'x')");
         String asNacosWrites = "UPDATE config_info_gray SET encrypted_data_key = NULL";
+        database.execute(asNacosWrites);
+
+        // the column as Nacos's own script and earlier releases create it
+        database.execute(
+                "UPDATE config_info_gray SET encrypted_data_key = ''; ALTER TABLE config_info_gray"
+                        + " MODIFY encrypted_data_key varchar(256) NOT NULL DEFAULT ''");
         assertThatThrownBy(() -> database.execute(asNacosWrites))
                 .hasMessageContaining("cannot be null");
         assertThat(warnings(database, "serverTimezone=UTC")).contains("tags-block-start");
