@@ -133,6 +133,18 @@ public record JobProgress(
         return marks.containsKey(key(command, address));
     }
 
+    public boolean hasRun(CommandName command, String address) {
+        return RunningJob.State.DONE.text.equals(marks.get(key(command, address)));
+    }
+
+    /** Whether the current step has begun to start the earlier server, or not finished its stop. */
+    public boolean leftEarlierServerUnsettled(String address) {
+        return Stream.of(CommandName.START_NACOS1, CommandName.START_OLD)
+                        .anyMatch(start -> hasBegun(start, address))
+                || Stream.of(CommandName.STOP_NACOS1, CommandName.STOP_OLD)
+                        .anyMatch(stop -> hasBegun(stop, address) && !hasRun(stop, address));
+    }
+
     public JobProgress withMarks(Consumer<Map<String, String>> change) {
         Map<String, String> changed = new TreeMap<>(marks);
         change.accept(changed);

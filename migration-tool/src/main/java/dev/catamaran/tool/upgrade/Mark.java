@@ -36,7 +36,11 @@ public enum Mark {
     UNDO_KEEPS_WRITES("undo carries", Scope.STEP),
     /** Clients may have reached the target of an offline upgrade. */
     REACHABLE("reachable", Scope.STEP),
-
+    /**
+     * In a rollback, the nodes at which the upgrade left the earlier server starting or stopping,
+     * separated by blanks.
+     */
+    UNSETTLED("unsettled", Scope.STEP),
     /** When all Nacos servers will have found the new raft leader. */
     LEADER_KNOWN_AT("leader known at", Scope.ACTIONS),
     /** All gRPC clients have left the server. */

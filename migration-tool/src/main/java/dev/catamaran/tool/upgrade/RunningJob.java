@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 public final class RunningJob implements TemporarySettings.Journal {
 
     /** How far a command has got. Released jobs hold these texts. */
-    private enum State {
+    enum State {
         BEGUN("begun"),
         DONE("done"),
         /** Its server never opened its port. */
@@ -244,7 +244,7 @@ public final class RunningJob implements TemporarySettings.Journal {
     }
 
     public boolean hasRun(CommandName name, String address) {
-        return is(State.DONE, name, address);
+        return progress.hasRun(name, address);
     }
 
     private boolean is(State state, CommandName name, String address) {

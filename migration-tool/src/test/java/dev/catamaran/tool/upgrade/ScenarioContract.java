@@ -172,7 +172,7 @@ public abstract class ScenarioContract {
                                                 .map(recovery -> new Fault(point, recovery)))
                         .filter(fault -> isSelected("fault", fault))
                         .collect(Collectors.toCollection(ArrayList::new));
-        if (Boolean.getBoolean("catamaran.full")) {
+        if (Boolean.getBoolean("catamaran.full") && Integer.getInteger("scenario.sample") == null) {
             return faults;
         }
         faults.removeIf(fault -> onlyReads(fault.point().call()));

@@ -394,9 +394,16 @@ public record Admission(
     }
 
     private JobProgress turnedBack(List<Step> steps) {
-        return resumed(job -> !job.restarts())
-                .map(progress -> progress.turnedBack(steps))
-                .orElseGet(() -> JobProgress.of(true, steps, paused()));
+        Optional<JobProgress> upgrade = resumed(job -> !job.restarts());
+        if (upgrade.isEmpty()) {
+            return JobProgress.of(true, steps, paused());
+        }
+        JobProgress back = upgrade.get().turnedBack(steps);
+        List<String> unsettled =
+                observer.addresses().stream()
+                        .filter(upgrade.get()::leftEarlierServerUnsettled)
+                        .toList();
+        return unsettled.isEmpty() ? back : back.with(Mark.UNSETTLED, String.join(" ", unsettled));
     }
 
     private boolean hasReplacedNothing(ClusterState cluster, Optional<JobProgress> job) {

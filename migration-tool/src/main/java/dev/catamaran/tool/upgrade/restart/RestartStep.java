@@ -53,6 +53,7 @@ public final class RestartStep {
 
     /** Takes the current step. */
     public void run() throws IOException, StepFailedException, InterruptedException {
+        stopUnsettledServers();
         if (job.step().kind() == Step.Kind.RESTORE) {
             watcher.expect(Expectation.OUTAGE);
             gate.takeBaselineFromAnyNode();
@@ -64,6 +65,18 @@ public final class RestartStep {
         } else if (job.has(Mark.NODE) || chooseNode()) {
             restart(job.mark(Mark.NODE).orElseThrow());
         }
+    }
+
+    /** A server that starts or stops does not answer, but uses the home that a rollback changes. */
+    private void stopUnsettledServers()
+            throws IOException, StepFailedException, InterruptedException {
+        for (String node :
+                job.mark(Mark.UNSETTLED).map(all -> List.of(all.split(" "))).orElse(List.of())) {
+            if (!coming().runs().or(leaving().runs()).test(observer.cluster().node(node))) {
+                job.stopIfRunning(coming().stop(), node, false);
+            }
+        }
+        job.clear(Mark.UNSETTLED);
     }
 
     /**

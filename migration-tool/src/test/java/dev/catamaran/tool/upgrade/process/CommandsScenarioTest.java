@@ -4,6 +4,8 @@ import dev.catamaran.tool.upgrade.Scenario;
 import dev.catamaran.tool.upgrade.ScenarioContract;
 import dev.catamaran.tool.upgrade.ScenarioRun;
 import dev.catamaran.tool.upgrade.Setup;
+import dev.catamaran.tool.upgrade.file.Way;
+import org.junit.jupiter.api.Test;
 
 class CommandsScenarioTest extends ScenarioContract {
 
@@ -20,5 +22,11 @@ class CommandsScenarioTest extends ScenarioContract {
     @Override
     protected int sampleSize(Scenario scenario) {
         return 2;
+    }
+
+    @Test
+    void aRollbackStopsTheServerThatAnUndoWasStarting() throws Exception {
+        survivesKillAfter(
+                "start-nacos1 127.0.0.1: ssh #1", Way.STAGED, Scenario.Direction.UNDO, true);
     }
 }
