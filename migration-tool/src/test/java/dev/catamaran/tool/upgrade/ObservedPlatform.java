@@ -97,14 +97,23 @@ record ObservedPlatform(
         @Override
         public boolean restrict(String address, Access access)
                 throws IOException, InterruptedException {
+            if (access == Access.EVERYONE) {
+                restarts.opening.add(address);
+            }
             boolean inForce = real.restrict(address, access);
+            restarts.opening.remove(address);
             restarts.setAccess(address, inForce ? access : Access.EVERYONE);
             return inForce;
         }
 
         @Override
         public boolean isRestricted(String address) throws IOException, InterruptedException {
-            return real.isRestricted(address);
+            boolean restricted = real.isRestricted(address);
+            // only the platform knows whether the opening took effect before the kill
+            if (!restricted && restarts.opening.remove(address)) {
+                restarts.setAccess(address, Access.EVERYONE);
+            }
+            return restricted;
         }
 
         @Override

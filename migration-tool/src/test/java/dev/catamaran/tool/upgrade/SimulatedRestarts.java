@@ -40,6 +40,9 @@ final class SimulatedRestarts implements RestartClient, TrafficControl {
     /** The server of each connection. */
     final Map<String, String> connections = new TreeMap<>();
 
+    /** The servers whose opening to clients a kill has interrupted. */
+    final Set<String> opening = new HashSet<>();
+
     final Set<String> holdingPushes = new HashSet<>();
     final Set<String> refusingWrites = new HashSet<>();
 

@@ -162,7 +162,11 @@ final class FakeEngine implements FakePrograms.Program {
                         .findFirst()
                         .orElseThrow();
         switch (option(variables, "action='(.*)'")) {
-            case "probe" -> {}
+            case "probe" -> {
+                return container.filteredUntilMs > images.run().nowMs()
+                        ? "nft rules=present"
+                        : "nft";
+            }
             case "everyone" -> container.filteredUntilMs = 0;
             default ->
                     container.filteredUntilMs =

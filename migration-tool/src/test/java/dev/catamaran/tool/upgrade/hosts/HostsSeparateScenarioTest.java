@@ -33,4 +33,10 @@ class HostsSeparateScenarioTest extends HostsScenarios {
                 Direction.FORWARD,
                 true);
     }
+
+    @Test
+    void aRollbackAfterAnUndoRestoresTheOfflineFlag() throws Exception {
+        survivesKillAfter(
+                "start-old 127.0.0.1: 127.0.0.1 start-old #1", Way.SINGLE, Direction.UNDO, true);
+    }
 }

@@ -104,6 +104,15 @@ class KubernetesScenarioTest extends ScenarioContract {
     }
 
     @Test
+    void aRollbackAfterAnUndoLeavesEveryPodInItsServices() throws Exception {
+        survivesKillAfter(
+                "after start-nacos1 nacos-0.peers: PATCH pods/nacos-2 #1",
+                Way.STAGED,
+                Scenario.Direction.UNDO,
+                true);
+    }
+
+    @Test
     void aResumedRestartResumesPeerFinder() throws Exception {
         survivesKillAfter(
                 "start-same nacos-1.peers: GET pods/nacos-1 #1",

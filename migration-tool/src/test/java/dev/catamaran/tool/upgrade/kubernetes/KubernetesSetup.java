@@ -174,6 +174,9 @@ final class KubernetesSetup implements Setup {
         }
         assertThat(api.objects.keySet())
                 .noneMatch(key -> key.matches(".*(companion|trial|probe|budgets).*"));
+        assertThat(api.objects.values())
+                .as("Services that leave a pod out")
+                .noneMatch(object -> object.at("/spec/selector").has(ServiceEndpoints.LABEL));
         assertThat(api.pods.values())
                 .as("pods with a paused peer-finder")
                 .noneMatch(pod -> pod.peerFinderPaused);
