@@ -28,7 +28,7 @@ function userAgent(text) {
     # These two HTTP libraries pose as browsers.
     if (index(text, "PowerShell")) return "PowerShell"
     if (index(text, "Hutool")) return "Hutool"
-    if (!match(text, /[ "](Catamaran|Nacos-[A-Za-z#+-]+(:v?[0-9.]+)?|[A-Za-z][A-Za-z_-]*\/v?[0-9][0-9.]*)/)) return ""
+    if (!match(text, /[ "](Catamaran|Nacos-[A-Za-z#+-]+(:v?[0-9.]+|:catamaran)?|[A-Za-z][A-Za-z_-]*\/v?[0-9][0-9.]*)/)) return ""
     return substr(found(1, text), 2, 60)
 }
 

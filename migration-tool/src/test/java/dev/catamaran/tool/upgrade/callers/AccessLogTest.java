@@ -79,6 +79,15 @@ class AccessLogTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"Nacos-Server:1.4.3", "Nacos-Server:v2.5.2", "Nacos-Server:catamaran"})
+    void keepsTheSuffixThatTellsAServerFromAScript(String agent) throws Exception {
+        read(false, line("GET /nacos/v1/auth/users?pageNo=1", 200, " " + agent + " -"));
+
+        assertThat(AccessLog.callersWithoutToken(output))
+                .containsExactly("127.0.0.5 (" + agent + ")");
+    }
+
+    @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void keepsOnlyTheRecentCallsOfApplications(boolean busyBox) throws Exception {
         String call = line(READ + "%E4%B8%AD&tenant=public", 200, " Nacos-Java-Client:v1.4.1 -");
