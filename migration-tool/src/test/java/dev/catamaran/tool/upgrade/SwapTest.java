@@ -365,6 +365,18 @@ class SwapTest {
     }
 
     @Test
+    void thePlanOfAResumedRunBeginsAtTheOldRelease() {
+        Simulation simulation = cluster(1, "2.3.2", "2.5.1");
+        simulation.until = Optional.of("roll-1");
+        simulation.upgrade();
+        simulation.until = Optional.empty();
+        simulation.output.clear();
+        simulation.upgrade();
+        assertThat(simulation.output)
+                .anyMatch(line -> line.startsWith("Plan: from Nacos 2.3.2 to Nacos 2.5.1"));
+    }
+
+    @Test
     void aSingleServerWithOnlyConfigsAlsoStartsOutOfItsClientsReach() {
         Simulation simulation = single(1);
         SimulatedCluster cluster = simulation.cluster;

@@ -72,7 +72,9 @@ record Workspace(Path base, Compose compose, Optional<Node> companion) {
 
     SavedFiles saved() {
         return new SavedFiles(
-                folder(), "Name the folder that the upgrade began with as compose.dir");
+                folder(),
+                "If upgrade cleanup has removed it, the old release is gone. Otherwise, name the"
+                        + " folder that the upgrade began with as compose.dir");
     }
 
     ComposeModel model() throws IOException {

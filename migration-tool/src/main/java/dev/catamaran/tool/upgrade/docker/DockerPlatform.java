@@ -62,7 +62,8 @@ public final class DockerPlatform extends EnginePlatform {
                 context,
                 new SavedFiles(
                         context.directory().resolve(hosts.docker().dir()).normalize(),
-                        "Name the folder that the upgrade began with as docker.dir"),
+                        "If upgrade cleanup has removed it, the old release is gone. Otherwise,"
+                                + " name the folder that the upgrade began with as docker.dir"),
                 addresses(hosts, context.file()));
         this.hosts = hosts;
         this.docker = hosts.docker();
@@ -372,9 +373,8 @@ public final class DockerPlatform extends EnginePlatform {
     public List<String> summaryLines() {
         return List.of(
                 "Warning:   your old docker run line would start the old release again, on the"
-                        + " upgraded data or on none. Replace it with the new one in "
-                        + saved.folder()
-                        + ".");
+                        + " upgraded data or on none. Replace it with the new one, which is printed"
+                        + " above and in the report.");
     }
 
     @Override

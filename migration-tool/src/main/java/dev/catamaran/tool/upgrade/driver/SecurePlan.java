@@ -87,7 +87,7 @@ record SecurePlan(SecurityState state, Duration lifetime, int servers, boolean i
                                                 : ", each with an outage of 20 s to a minute")));
         if (disablesAuthentication()) {
             lines.add(
-                    "  Wait:     %d min, until the present tokens have expired. You may stop the run meanwhile, and resume it"
+                    "  Wait:     %d min, until the present tokens have expired, unless you add --accept tokens-renewed. You may stop the run meanwhile, and resume it"
                             .formatted((lifetime.toSeconds() + 59) / 60));
             lines.add(
                     "  Then:     authentication is disabled for about %d s, while the applications log in again"

@@ -283,7 +283,7 @@ final class NextPodsCheck {
         if (!replaced.isEmpty()) {
             notes.add(
                     CheckResult.DEPLOYMENT
-                            + "The target needs other values for %s. After the upgrade, change them in the Secret that the driver adds. If that Secret also has a name with the prefix PRIVATE_, change that one."
+                            + "The target gets its values of %s from a Secret that the driver adds. If you ever want to change one, change it there. Where that Secret has the name with the prefix PRIVATE_ or UPGRADED_, that key counts."
                                     .formatted(replaced));
         }
     }

@@ -20,12 +20,13 @@ public record RunPlan(UpgradeFile file, List<Step> steps, boolean restarted) {
                 cluster.nodes().stream()
                         .filter(node -> !node.runs(Software.NONE))
                         .map(RunPlan::title)
+                        .filter(title -> !title.equals("Nacos " + target))
                         .distinct()
                         .collect(Collectors.joining(" and "));
 
         String to = target.isEmpty() ? "2.x" : target;
         String plan =
-                from.equals("Nacos " + target) || from.isEmpty()
+                from.isEmpty()
                         ? "Plan: finish the upgrade to Nacos " + to
                         : "Plan: from %s to Nacos %s, with the %s strategy"
                                 .formatted(from, to, file.way().key());

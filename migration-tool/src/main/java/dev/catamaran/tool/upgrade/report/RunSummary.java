@@ -3,6 +3,7 @@ package dev.catamaran.tool.upgrade.report;
 import dev.catamaran.tool.upgrade.JobProgress;
 import dev.catamaran.tool.upgrade.Mark;
 import dev.catamaran.tool.upgrade.driver.Driver;
+import dev.catamaran.tool.upgrade.plan.Step;
 import dev.catamaran.tool.upgrade.watch.Event;
 import dev.catamaran.tool.upgrade.watch.Impact;
 import java.util.ArrayList;
@@ -59,7 +60,7 @@ final class RunSummary {
                                 "Outage:    " + outage(result.progress()) + ".",
                                 "Gaps:      " + gaps(events),
                                 "Missing:   " + missing(events) + ".",
-                                "Next:      " + next(result.outcome())));
+                                "Next:      " + next(result)));
         done.stream()
                 .flatMap(step -> PAUSE.matcher(step.summary()).results())
                 .forEach(pause -> lines.add(lines.size() - 1, "Security:  " + pause.group() + "."));
@@ -124,7 +125,9 @@ final class RunSummary {
                 .formatted(
                         lacked(impacts),
                         failed == 0 ? "none" : failed,
-                        harmed ? " The driver saw harm." : "");
+                        harmed
+                                ? " The driver saw harm."
+                                : failed > 0 ? " That was too little to count as harm." : "");
     }
 
     private static String missing(List<Event> events) {
@@ -158,13 +161,16 @@ final class RunSummary {
                                 Math.round(gaps.getSum() / 1000.0));
     }
 
-    private static String next(Driver.Outcome outcome) {
-        return switch (outcome) {
+    private static String next(Driver.Result result) {
+        return switch (result.outcome()) {
             case UPGRADED -> "check your applications, and read \"What remains\" in the report.";
             case ROLLED_BACK -> "check your applications. The same file can begin another upgrade.";
             case RESTARTED, SECURED -> "check your applications.";
             case PAUSED, UNCONFIRMED -> "resume the job when you are ready.";
-            case INTERRUPTED -> "resume the job soon, since a server may be stopped.";
+            case INTERRUPTED ->
+                    result.progress().current().map(Step::disturbsWrites).orElse(true)
+                            ? "resume the job soon, since a server may be stopped."
+                            : "resume the job when you are ready.";
             case REFUSED, FAILED, UNDONE ->
                     "remove the cause, and resume the job. The logs in the job's folder have the"
                             + " raw errors.";

@@ -118,6 +118,26 @@ class UpgradeReportTest {
         assertThat(html(Outcome.UPGRADED, List.of(gap, gap)))
                 .contains(
                         "lacked 2 instances for up to 4 s (12 instance-seconds), and 4 of" + " the")
+                .contains("too little to count as harm")
                 .doesNotContain("no harm");
+    }
+
+    @Test
+    void anInterruptIsUrgentOnlyInAStepThatCanStopAServer() {
+        assertThat(afterInterruptOf(Step.Kind.RESTART)).contains("a server may be stopped");
+        assertThat(afterInterruptOf(Step.Kind.AWAIT_TOKENS)).contains("when you are ready");
+    }
+
+    private static String afterInterruptOf(Step.Kind kind) {
+        JobProgress progress =
+                JobProgress.of(
+                                false,
+                                List.of(Step.of(Step.Kind.PREFLIGHT), Step.of(kind)),
+                                List.of())
+                        .withDone(new StepResult("preflight", "", 0, 1, ""));
+        return String.join(
+                "\n",
+                RunSummary.lines(
+                        new Result(Outcome.INTERRUPTED, "", progress), List.of(), List.of()));
     }
 }
