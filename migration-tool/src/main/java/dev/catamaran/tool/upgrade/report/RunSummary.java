@@ -127,7 +127,7 @@ final class RunSummary {
                         failed == 0 ? "none" : failed,
                         harmed
                                 ? " The driver saw harm."
-                                : failed > 0 ? " That was too little to count as harm." : "");
+                                : failed > 0 ? " That is within its limits." : "");
     }
 
     private static String missing(List<Event> events) {

@@ -118,7 +118,7 @@ class UpgradeReportTest {
         assertThat(html(Outcome.UPGRADED, List.of(gap, gap)))
                 .contains(
                         "lacked 2 instances for up to 4 s (12 instance-seconds), and 4 of" + " the")
-                .contains("too little to count as harm")
+                .contains("within its limits")
                 .doesNotContain("no harm");
     }
 
