@@ -56,6 +56,8 @@ public enum Mark {
     STOPPED_AT("stopped at", Scope.ACTIONS),
     /** The seconds until a server served again. */
     OUTAGE("outage", Scope.ACTIONS),
+    /** The outage has ended, but the weights and offline flags are not yet restored. */
+    EDITS_PENDING("edits pending", Scope.ACTIONS),
     /** A single server's records were read through its API before its stop. */
     RECORDS_SAVED("carrying", Scope.ACTIONS),
     /** The value of the canary that a single server stored just before its stop. */

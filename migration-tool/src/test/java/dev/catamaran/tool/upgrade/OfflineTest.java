@@ -59,6 +59,23 @@ class OfflineTest {
     }
 
     @Test
+    void aRollbackKeepsTheOfflineFlagAfterAKillAtAnyChangeOfTheUpgrade() {
+        boolean killed = true;
+        for (int change = 0; killed; change++) {
+            Simulation run = cluster(0, 2, "1.4.2");
+            run.cluster.dropsCalls = false;
+
+            killed = run.isKilledAt(change, run::upgrade);
+            Result result = run.rollback();
+
+            if (result.outcome() != Outcome.REFUSED) {
+                assertEnds(run, result, Outcome.ROLLED_BACK, "1.4.2", "change " + change);
+            }
+            assertThat(run.cluster.restarts.offline).as("change %d", change).isTrue();
+        }
+    }
+
+    @Test
     void aTargetThatFailsOnOneServerIsUndoneEverywhere() {
         Simulation run = cluster(1, 2, "1.4.2");
         run.cluster.swaps.hangingNode = "10.0.0.2:8848";

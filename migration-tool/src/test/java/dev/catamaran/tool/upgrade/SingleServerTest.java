@@ -69,6 +69,25 @@ class SingleServerTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aRollbackKeepsTheOfflineFlagAfterAKillAtAnyChangeOfTheUpgrade(boolean hasFilter) {
+        boolean killed = true;
+        for (int change = 0; killed; change++) {
+            Simulation run = SwapTest.single(0);
+            run.cluster.dropsCalls = false;
+            run.cluster.restarts.hasFilter = hasFilter;
+
+            killed = run.isKilledAt(change, run::upgrade);
+            Driver.Result result = run.rollback();
+
+            if (result.outcome() != Outcome.REFUSED) {
+                assertEnds(run, result, Outcome.ROLLED_BACK, "1.4.2", "change " + change);
+            }
+            assertThat(run.cluster.restarts.offline).as("change %d", change).isTrue();
+        }
+    }
+
     @Test
     void aTargetThatHasCrashedBeforeItsGateReturnsItsWrites() {
         Simulation run = SwapTest.single(1);

@@ -380,11 +380,12 @@ public record Admission(
             if (upgrade.has(Mark.ANSWERED)
                     || upgrade.hasBegun(CommandName.START_NEW, replacing.get())) {
                 back = back.with(Mark.TARGET_STARTED, "yes");
-            } // a server that the step or its undo has only just started lacks the operators'
-            // edits,
-            // so the baseline from before its start stays
+            }
+            // A server that the step or its undo has only just started lacks the operators'
+            // edits, so the baseline from before its start stays.
             boolean justStarted =
                     upgrade.hasBegun(CommandName.START_OLD, replacing.get())
+                            || upgrade.has(Mark.EDITS_PENDING)
                             || (!upgrade.has(Mark.OUTAGE)
                                     && cluster.nodes().get(0).runsAtLeast(upgrade.target()));
             if (takeOver.isEmpty() && upgrade.has(Mark.BASELINE) && justStarted) {

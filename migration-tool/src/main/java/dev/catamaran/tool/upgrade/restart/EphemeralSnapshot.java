@@ -2,6 +2,7 @@ package dev.catamaran.tool.upgrade.restart;
 
 import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.registry.records.ServiceKey;
+import dev.catamaran.tool.upgrade.Mark;
 import dev.catamaran.tool.upgrade.Observer;
 import dev.catamaran.tool.upgrade.RestartClient;
 import dev.catamaran.tool.upgrade.Saved;
@@ -36,8 +37,13 @@ record EphemeralSnapshot(List<InstanceRecord> instances) {
 
     static final Action RESTORE_EDITS =
             Action.always(
-                    "restore-edits",
-                    restart -> restart.gate().edits().restoreAfterOutage(restart.node()));
+                            "restore-edits",
+                            restart -> {
+                                restart.gate().edits().restoreAfterOutage(restart.node());
+                                restart.job().clear(Mark.EDITS_PENDING);
+                            })
+                    .reading(Mark.EDITS_PENDING)
+                    .writing(Mark.EDITS_PENDING);
 
     /** Saves none if no server can be read, which must not hold up a rollback. */
     private static void save(Restart restart) throws IOException {

@@ -16,12 +16,13 @@ public final class Outage {
                             restart -> {
                                 RunningJob job = restart.job();
                                 if (job.has(Mark.STOPPED_AT) && !job.has(Mark.OUTAGE)) {
+                                    job.set(Mark.EDITS_PENDING);
                                     long millis = restart.nowMs() - job.number(Mark.STOPPED_AT);
                                     job.set(Mark.OUTAGE, (millis + 999) / 1000);
                                 }
                             })
                     .reading(Mark.STOPPED_AT)
-                    .writing(Mark.OUTAGE);
+                    .writing(Mark.OUTAGE, Mark.EDITS_PENDING);
 
     private Outage() {}
 
