@@ -31,6 +31,10 @@ class RestartSequenceTest {
     }
 
     private void afterFirstStart(Consumer<Machine> event) {
+        afterFirstStart(cluster, event);
+    }
+
+    private static void afterFirstStart(SimulatedCluster cluster, Consumer<Machine> event) {
         cluster.hook =
                 what -> {
                     if (what.startsWith("after start-")) {
@@ -365,6 +369,30 @@ class RestartSequenceTest {
     void noLeaderIsTransferredWhileNacos203Runs() {
         Simulation old = SwapTest.cluster(1, "2.0.3", "2.5.1");
         assertEnds(old, old.upgrade(), Outcome.UPGRADED, "2.5.1", "the roll");
+    }
+
+    /** It expires instances 5 s after it has loaded them, and a setting takes 3 s at each peer. */
+    @Test
+    void aReturningNacos14PausesItsChecksBeforeThePeersGetTheirSettingBack() {
+        Simulation staged = new Simulation(1);
+        staged.until = Optional.of("catamaran-1");
+        staged.upgrade();
+        staged.until = Optional.empty();
+        List<Boolean> checksWereOn = new ArrayList<>();
+        afterFirstStart(
+                staged.cluster,
+                server ->
+                        staged.cluster.hook =
+                                what -> {
+                                    if (what.equals("set FAILURE_THRESHOLD")) {
+                                        checksWereOn.add(server.checks);
+                                    }
+                                });
+
+        staged.assertEndsOn(Software.NACOS_1, staged.rollback(), "the rollback");
+
+        assertThat(checksWereOn).containsExactly(false, false);
+        assertThat(staged.cluster.settings.inForce).isEmpty();
     }
 
     @Test

@@ -170,7 +170,9 @@ final class RestartPlan {
                 ConfigRouting.AVOID_UPSTREAM);
         add(ServerProcess.startOf(facts.coming()));
         addIf(facts.coming().isNacos2OrLater(), Membership.JOIN);
-        add(ServerProcess.AWAIT_ANSWER, SettingsHold.RESTORE_THRESHOLD);
+        add(ServerProcess.AWAIT_ANSWER);
+        // Nacos 1.x expires live instances 5 s after it has loaded them, so its pause comes first
+        addIf(!facts.coming().is(Software.NACOS_1), SettingsHold.RESTORE_THRESHOLD);
         follow();
         // a deleted pod returns by itself, but only this command resumes what its stop has paused
         addIf(facts.is(Purpose.RESTART), Action.command(CommandName.START_SAME, Stage.STARTED));
@@ -192,7 +194,9 @@ final class RestartPlan {
                 facts.coming().isNacos2OrLater(),
                 Membership.INTRODUCE_PEERS,
                 ClientAccess.OPEN_TO_PEERS);
-        add(Readiness.RELOAD_UNTIL_READY, ExpiryPause.INCLUDE_SERVER, CatchUp.AWAIT);
+        add(Readiness.RELOAD_UNTIL_READY, ExpiryPause.INCLUDE_SERVER);
+        addIf(facts.coming().is(Software.NACOS_1), SettingsHold.RESTORE_THRESHOLD);
+        add(CatchUp.AWAIT);
     }
 
     private void admit() {
