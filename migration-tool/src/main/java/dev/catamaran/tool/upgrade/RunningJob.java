@@ -134,6 +134,12 @@ public final class RunningJob implements TemporarySettings.Journal {
         return progress.steps().stream().anyMatch(step -> step.kind() == Step.Kind.SCHEMA);
     }
 
+    /** Whether the servers share a database, which is MySQL or one that is only exported. */
+    public boolean usesExternalDatabase() {
+        return usesMysql()
+                || progress.steps().stream().anyMatch(step -> step.kind() == Step.Kind.EXPORT);
+    }
+
     public JobStore store() {
         return store;
     }

@@ -75,15 +75,16 @@ class OfflineTest {
         }
     }
 
-    @Test
-    void aTargetThatFailsOnOneServerIsUndoneEverywhere() {
+    @ParameterizedTest
+    @ValueSource(strings = {"10.0.0.1:8848", "10.0.0.2:8848"})
+    void aTargetThatFailsOnOneServerIsUndoneEverywhere(String node) {
         Simulation run = cluster(1, 2, "1.4.2");
-        run.cluster.swaps.hangingNode = "10.0.0.2:8848";
+        run.cluster.swaps.hangingNode = node;
 
         Result result = run.upgrade();
 
         assertEnds(run, result, Outcome.UNDONE, "1.4.2", "the undo");
-        assertThat(result.message()).contains("10.0.0.2:8848", "untouched data");
+        assertThat(result.message()).contains(node, "untouched data");
     }
 
     @ParameterizedTest

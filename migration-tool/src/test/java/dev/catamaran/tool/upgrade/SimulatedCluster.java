@@ -609,7 +609,7 @@ final class SimulatedCluster implements ClusterClient, Platform, PlatformInspect
                                 List.of(),
                                 List.of(),
                                 swaps.releases,
-                                false,
+                                swaps.usesDerby(),
                                 Map.of(),
                                 extensions));
     }

@@ -67,9 +67,22 @@ final class SimulatedSwaps implements SwapClient {
         this.cluster = cluster;
     }
 
+    boolean usesDerby() {
+        return !nodeThatMissesElection.isEmpty();
+    }
+
     /** The raft group whose leader a server shows. */
     String shownGroup() {
-        return nodeThatMissesElection.isEmpty() ? NodeState.LEGACY_GROUP : "nacos_config";
+        return usesDerby() ? "nacos_config" : NodeState.LEGACY_GROUP;
+    }
+
+    /** A server that converts a shared database at the same time as another one hangs. */
+    private boolean isDatabaseBeingConverted() {
+        List<SimulatedCluster.Machine> running =
+                cluster.machines.stream().filter(one -> one.process != Software.NONE).toList();
+        return !usesDerby()
+                && !running.isEmpty()
+                && running.stream().allMatch(one -> one.answersAtMs > cluster.nowMs());
     }
 
     void transferConfigLeader(String successor) {
@@ -144,8 +157,19 @@ final class SimulatedSwaps implements SwapClient {
                     machine.version = isNew ? step.to() : machine.version;
                     machine.hangsAtStart =
                             isNew
-                                    && List.of(hangingNode, nodeThatMissesElection)
-                                            .contains(machine.address);
+                                    && (isDatabaseBeingConverted()
+                                            || List.of(hangingNode, nodeThatMissesElection)
+                                                    .contains(machine.address));
+                    cluster.forbid(
+                            isNew
+                                    && usesDerby()
+                                    && cluster.machines.stream()
+                                            .anyMatch(
+                                                    one ->
+                                                            one.process != Software.NONE
+                                                                    && one.answersAtMs
+                                                                            <= cluster.nowMs()),
+                            "a server on Derby had to answer without a majority");
                     // each keeps its raft log, or all have the same snapshot
                     cluster.coldStart = false;
                     cluster.launch(machine, software(machine.version));

@@ -142,7 +142,7 @@ record PodSwap(
     }
 
     /**
-     * Swaps the release of all pods at once. The first call for any pod does the work for all.
+     * Swaps the release of all pods at once. The first call usually does the work for all pods.
      *
      * <p>A StatefulSet with OrderedReady makes a pod only while the lower ones are Ready, and a
      * server on Derby is Ready only beside a majority. So idle pods come in between, which are
@@ -271,13 +271,14 @@ record PodSwap(
                                 ? swap.template(request.to())
                                 : swap.earlier(request);
                 Waiter waiter = swap.set.waiter();
+                List<String> names = namesToStart(request, server);
                 swap.set.use(next);
                 if (!swap.keepsData() && !swap.pods.all().stream().allMatch(next::made)) {
                     swap.set.useVariant(
                             swap.templates().awaitingData(next.template(), AWAIT_DATA, FILLED));
                 }
-                for (int i = names().size() - 1; i >= 0; i--) {
-                    String name = names().get(i);
+                for (int i = names.size() - 1; i >= 0; i--) {
+                    String name = names.get(i);
                     Pod pod = waiter.forPod(name, one -> !one.isDeleted());
                     if (!next.made(pod)) {
                         swap.set.api().delete(pod, 1);
@@ -285,13 +286,23 @@ record PodSwap(
                     }
                 }
                 if (!swap.keepsData()) {
-                    Parallel.map(names(), names().size(), this::fill);
+                    Parallel.map(names, names.size(), this::fill);
                     swap.set.useVariant(next.template());
                 }
-                for (String name : names()) {
+                for (String name : names) {
                     waiter.forPod(name, pod -> pod.hasImages() || pod.hasCrashed(swap.container()));
                 }
             }
+        }
+
+        /** The driver starts the last pod on its own, so that it converts an external database. */
+        private List<String> namesToStart(Request request, ServerRole server) {
+            String last = names().get(names().size() - 1);
+            return server == ServerRole.NEW
+                            && !Boolean.TRUE.equals(swap.settings.report().derby())
+                            && Kubernetes.pod(request.address()).equals(last)
+                    ? List.of(last)
+                    : names();
         }
 
         private Pod fill(String name) throws IOException, InterruptedException {

@@ -178,6 +178,9 @@ final class AllServers {
         }
         if (restart.facts().is(RestartFacts.Purpose.UPGRADE)) {
             job.set(Mark.ANSWERED);
+            if (job.usesExternalDatabase()) {
+                startLastAlone(restart, server);
+            }
         }
         job.onceAtAllNodesTogether(server.start());
         // a new container or pod has no rules yet
@@ -192,12 +195,41 @@ final class AllServers {
                 () -> silent(restart, server, election));
     }
 
+    /**
+     * Lets one server convert the shared database, which it does before it opens its port. Servers
+     * of 2.5 that start together insert the same betas into {@code config_info_gray}, and the error
+     * handler of the slower one deadlocks. A StatefulSet can start only its last pod on its own.
+     */
+    private static void startLastAlone(Restart restart, ManagedServer server)
+            throws IOException, StepFailedException, InterruptedException {
+        Observer observer = restart.observer();
+        String last = observer.addresses().get(observer.addresses().size() - 1);
+        restart.job().once(server.start(), last);
+        restart.barrier().renew();
+        restart.watcher().alarm().follow(server.start(), last);
+        observer.await(
+                last + " to convert the database",
+                observer.file().times().start(),
+                () -> {
+                    renewMissingRules(restart, List.of(last));
+                    // without its peers, the server answers but does not become ready
+                    NodeState node = observer.cluster().node(last);
+                    return node.runs(server.software())
+                            ? List.of()
+                            : List.of(String.join("; ", node.problems()));
+                });
+    }
+
+    private static void renewMissingRules(Restart restart, List<String> nodes) {
+        if (!restart.barrier().closedNodes().containsAll(nodes)) {
+            restart.barrier().renew();
+        }
+    }
+
     private static List<String> silent(
             Restart restart, ManagedServer server, DerbyLeaderMove election)
             throws IOException, InterruptedException {
-        if (!restart.barrier().closedNodes().containsAll(restart.observer().addresses())) {
-            restart.barrier().renew();
-        }
+        renewMissingRules(restart, restart.observer().addresses());
         List<String> silent = new ArrayList<>();
         ClusterState cluster = restart.observer().state();
         election.holdIfDue(cluster, server);
