@@ -1,6 +1,7 @@
 package dev.catamaran.tool.upgrade;
 
 import dev.catamaran.tool.upgrade.TrafficControl.Access;
+import dev.catamaran.tool.upgrade.plan.Software;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
@@ -12,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps callers away from servers for as long as this process lives: the platform's rules expire
- * unless they are renewed. A barrier that cannot be had costs a warning, never the step.
+ * unless they are renewed. A barrier that cannot be had is a warning here, and the caller decides
+ * what follows.
  */
 public final class ClientBarrier {
 
@@ -43,7 +45,13 @@ public final class ClientBarrier {
     private final Set<String> unusable = ConcurrentHashMap.newKeySet();
 
     private final Map<String, Access> restricted = new ConcurrentHashMap<>();
-    private final Set<String> closed = ConcurrentHashMap.newKeySet();
+
+    /** When each restriction that is in force was last renewed. */
+    private final Map<String, Long> closed = new ConcurrentHashMap<>();
+
+    /** Whether no rule has lapsed or come too late since {@link #watchForLapses}. */
+    private boolean unbroken;
+
     private @Nullable Runnable stopRenewing;
     private volatile long delayedUntilMs = Long.MIN_VALUE;
     private long retransmittedAtMs;
@@ -80,21 +88,53 @@ public final class ClientBarrier {
 
     private synchronized boolean apply(String node, Access access) throws InterruptedException {
         restricted.put(node, access);
+        Long renewedMs = closed.get(node);
+        long beganMs = observer.nowMs();
         try {
             if (traffic.restrict(node, access)) {
-                closed.add(node);
+                // a new container has no rules, so its server must not have opened its port yet
+                unbroken =
+                        unbroken
+                                && (renewedMs == null
+                                        ? observer.cluster().node(node).runs(Software.NONE)
+                                        : isFresh(renewedMs));
+                closed.put(node, beganMs);
                 return true;
             }
         } catch (IOException e) {
+            unbroken = false;
             warn(node, String.valueOf(e.getMessage()));
         }
         closed.remove(node);
         return false;
     }
 
+    private boolean isFresh(long renewedMs) {
+        return observer.nowMs() - renewedMs < TrafficControl.TIMEOUT.toMillis() - 1_000;
+    }
+
+    /** Called while the servers are stopped, since earlier lapses then do not matter. */
+    public synchronized void watchForLapses() {
+        unbroken = false;
+        renew();
+        unbroken = true;
+    }
+
+    /** Whether the rules have covered these nodes all the time since {@link #watchForLapses}. */
+    public synchronized boolean hasKeptClientsFrom(List<String> nodes) {
+        return unbroken
+                && closed.keySet().containsAll(nodes)
+                && closed.values().stream().allMatch(this::isFresh);
+    }
+
+    /** Whether this run has asked for a restriction at a node, and not yet ended it. */
+    public boolean isRestricting(String node) {
+        return restricted.containsKey(node);
+    }
+
     /** The nodes whose restriction is in force. */
     public Set<String> closedNodes() {
-        return Set.copyOf(closed);
+        return Set.copyOf(closed.keySet());
     }
 
     private void warn(String node, String why) {
@@ -116,6 +156,13 @@ public final class ClientBarrier {
             Thread.currentThread().interrupt();
             return false;
         }
+    }
+
+    /**
+     * Whether a packet filter covers a restricted node. On Kubernetes, the Services may do alone.
+     */
+    public boolean filters(String node) {
+        return closed.containsKey(node) && traffic.filters(node);
     }
 
     public boolean canDelayWrites(String node) {

@@ -19,6 +19,21 @@ public interface ContentClient {
      */
     Content read(String address, Predicate<ConfigKey> askForBeta) throws IOException;
 
+    /** A config with the MD5 of its stored content. */
+    record StoredConfig(ConfigKey key, String md5) {}
+
+    /** The oldest configs, and others at even distances; all of them if they are few. */
+    List<StoredConfig> sample(String address) throws IOException;
+
+    /**
+     * Reads configs as a client does, and returns those that the server's database has but the
+     * server does not serve with that content.
+     */
+    List<StoredConfig> unserved(String address, List<StoredConfig> configs) throws IOException;
+
+    /** The history ID of the last config canary that this process has written; 0 if it has none. */
+    long historyId(String address) throws IOException;
+
     /** The MD5 of a config's stored content. */
     Optional<String> md5(String address, ConfigKey config) throws IOException;
 

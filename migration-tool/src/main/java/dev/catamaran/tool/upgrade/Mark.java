@@ -41,6 +41,8 @@ public enum Mark {
      * separated by blanks.
      */
     UNSETTLED("unsettled", Scope.STEP),
+    /** How often the step has restarted a server on Derby that did not serve its configs. */
+    REPAIRS("repairs", Scope.STEP),
     /** When all Nacos servers will have found the new raft leader. */
     LEADER_KNOWN_AT("leader known at", Scope.ACTIONS),
     /** All gRPC clients have left the server. */
@@ -60,6 +62,8 @@ public enum Mark {
     EDITS_PENDING("edits pending", Scope.ACTIONS),
     /** A single server's records were read through its API before its stop. */
     RECORDS_SAVED("carrying", Scope.ACTIONS),
+    /** The purpose of the restart that has compared those records with the next server's. */
+    RECORDS_COMPARED("records compared", Scope.ACTIONS),
     /** The value of the canary that a single server stored just before its stop. */
     LAST_WRITE("last write", Scope.ACTIONS),
     /** The node's Catamaran is too old to return the records through the files. */

@@ -5,6 +5,7 @@ import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.tool.model.config.ConfigKey;
 import dev.catamaran.tool.upgrade.plan.ClientMove;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -59,8 +60,19 @@ public interface RestartClient extends ClusterReader.RestartReader {
     /** Sets the switch in this server's memory, and reads it back. */
     void setPushes(String address, boolean on) throws IOException;
 
-    /** The HTTP request that turns pushes on, for {@link TrafficControl#sendLater}. */
-    String requestToResumePushes(String address) throws IOException;
+    /** The timer that turns pushes on. */
+    TrafficControl.Timer timerToResumePushes(String address) throws IOException;
+
+    /**
+     * The timer that turns the expiry and health checks on.
+     *
+     * @param stored whether it also stores that for the whole cluster
+     */
+    TrafficControl.Timer timerToResumeChecks(String address, boolean stored) throws IOException;
+
+    /** Sets a timer on the driver's machine, where it outlives the driver. False if it cannot. */
+    boolean sendLaterFromHere(String address, TrafficControl.Timer timer)
+            throws IOException, InterruptedException;
 
     /**
      * Starts a process that calls {@link #keepEdits} if the driver dies. Fails unless every server
@@ -79,6 +91,15 @@ public interface RestartClient extends ClusterReader.RestartReader {
     /** Sets weights and offline flags as an operator would. */
     void edit(String address, List<InstanceRecord> instances) throws IOException;
 
+    /** Sets the health of persistent instances whose cluster has no health checker. */
+    void setHealth(String address, List<InstanceRecord> instances) throws IOException;
+
+    /**
+     * Deregisters an ephemeral instance of an HTTP client if its owner has had no heartbeat for
+     * this long, and returns whether it did.
+     */
+    boolean removeIfSilent(String address, String instance, Duration silence) throws IOException;
+
     /** Registers ephemeral instances, which last only if their clients' heartbeats follow. */
     void register(String address, List<InstanceRecord> instances) throws IOException;
 
@@ -92,10 +113,11 @@ public interface RestartClient extends ClusterReader.RestartReader {
     boolean hasLeftOldRaft(String address) throws IOException;
 
     /**
-     * Has a Nacos 1.x server answer writes of instances with 503, or ends that, and reads it back.
+     * Has a server of 1.x or 2.x answer HTTP writes of instances with 503, or ends that, and reads
+     * it back.
      */
     void refuseWrites(String address, boolean refuse) throws IOException;
 
-    /** The HTTP request that ends that refusal, for {@link TrafficControl#sendLater}. */
-    String requestToAcceptWrites(String address) throws IOException;
+    /** The timer that ends that refusal. */
+    TrafficControl.Timer timerToAcceptWrites(String address) throws IOException;
 }

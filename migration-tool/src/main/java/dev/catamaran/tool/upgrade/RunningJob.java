@@ -239,6 +239,15 @@ public final class RunningJob implements TemporarySettings.Journal {
         forget(key -> names.stream().anyMatch(name -> key.equals(JobProgress.key(name, address))));
     }
 
+    /**
+     * Has a command run again. Unlike {@link #forget}, the journal still shows that it has begun.
+     */
+    public void repeat(CommandName name, String address) throws IOException {
+        if (hasRun(name, address)) {
+            set(State.BEGUN, name, address);
+        }
+    }
+
     private void forget(Predicate<String> keys) throws IOException {
         if (progress.marks().keySet().stream().anyMatch(keys)) {
             update(now -> now.withMarks(marks -> marks.keySet().removeIf(keys)));

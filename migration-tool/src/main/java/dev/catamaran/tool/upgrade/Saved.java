@@ -31,6 +31,10 @@ public record Saved<T>(String file, Class<T> type) {
     /** The configs that existed before the last stop. */
     public static final Saved<ConfigKey[]> CONFIGS = new Saved<>("configs.json", ConfigKey[].class);
 
+    /** A sample of the configs that clients could read before the last stop. */
+    public static final Saved<ContentClient.StoredConfig[]> SERVED =
+            new Saved<>("served-configs.json", ContentClient.StoredConfig[].class);
+
     /** The persistent instances on which the servers of an offline upgrade start. */
     public static final Saved<String[]> CONVERTED = new Saved<>("converted.json", String[].class);
 

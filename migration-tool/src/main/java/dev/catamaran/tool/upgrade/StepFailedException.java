@@ -56,6 +56,23 @@ public sealed class StepFailedException extends Exception {
         }
     }
 
+    /**
+     * Servers on Derby have erased their config files, which only a restart brings back. That
+     * happens if a leader is announced while a starting server writes them.
+     */
+    public static final class RestartNeeded extends StepFailedException {
+        private final transient List<String> nodes;
+
+        public RestartNeeded(String message, List<String> nodes) {
+            super(message);
+            this.nodes = nodes;
+        }
+
+        public List<String> nodes() {
+            return nodes;
+        }
+    }
+
     public StepFailedException(String message) {
         super(message);
     }

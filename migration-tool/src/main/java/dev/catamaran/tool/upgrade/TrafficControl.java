@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade;
 
+import dev.catamaran.tool.upgrade.plan.Finding;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -12,8 +13,37 @@ public interface TrafficControl {
     /** For a platform that cannot reach into its nodes. */
     TrafficControl NONE = new TrafficControl() {};
 
-    /** After this time a packet filter's rules expire, and a delayed request is sent. */
+    /** After this time a packet filter's rules expire, and a short hold ends by its timer. */
     Duration TIMEOUT = Duration.ofSeconds(45);
+
+    /** The ID by which the operator accepts that a cluster is restarted without a packet filter. */
+    String NO_FILTER = "no-packet-filter";
+
+    /** What can happen without a packet filter. */
+    String RISK =
+            "clients can reach a server while it stops and starts. They may then read old configs"
+                    + " or incomplete lists, and an acknowledged write can be lost";
+
+    /**
+     * HTTP requests that set a server's switch back after a delay.
+     *
+     * @param name a timer replaces the earlier one of this name
+     * @param requests they hold a token; none to cancel the timer
+     */
+    record Timer(String name, Duration delay, List<String> requests) {
+        public static final String PUSHES = "pushes";
+        public static final String CHECKS = "checks";
+        public static final String WRITES = "writes";
+
+        public static Timer cancelling(String name) {
+            return new Timer(name, Duration.ZERO, List.of());
+        }
+
+        @Override
+        public String toString() {
+            return name;
+        }
+    }
 
     /** Who may call a server. */
     enum Access {
@@ -22,6 +52,11 @@ public interface TrafficControl {
         PEERS,
         /** As {@link #PEERS}, but clients lose their connections too. */
         ONLY_PEERS,
+        /**
+         * As {@link #ONLY_PEERS}, and nobody can write. The driver is refused too, because
+         * applications may share its address or that of a server.
+         */
+        READ_ONLY,
         /** As {@link #PEERS}, but other servers cannot open gRPC connections. Raft goes on. */
         HTTP_PEERS,
         /** Only the driver reaches the HTTP port. Raft and gRPC between servers go on. */
@@ -52,15 +87,18 @@ public interface TrafficControl {
     }
 
     /**
-     * Has the node itself send an HTTP request to its server after {@link #TIMEOUT}, so that a
-     * switch is set back even if the driver's machine is lost. It replaces any earlier such
-     * request.
+     * Sets a timer on the node itself, so that a switch is set back even if the driver's machine is
+     * lost.
      *
-     * @param request holds a token; empty to cancel
      * @return false if the platform has no means to do so at this node
      */
-    default boolean sendLater(String address, String request)
+    default boolean sendLater(String address, Timer timer)
             throws IOException, InterruptedException {
+        return false;
+    }
+
+    /** Whether a server has a packet filter. Known once it has been restricted. */
+    default boolean filters(String address) {
         return false;
     }
 
@@ -71,6 +109,26 @@ public interface TrafficControl {
 
     /** Delays clients' HTTP naming writes at all servers for this long from now; zero ends that. */
     default void delayWrites(Duration time) throws IOException, InterruptedException {}
+
+    /** Why servers get no packet filter, each with its remedy; empty if all get one. */
+    default List<Finding> obstacles() throws InterruptedException {
+        return List.of(
+                noFilter(
+                        "",
+                        "your own commands have no packet filter",
+                        "write a file with catamaran upgrade init --ssh, --compose or"
+                                + " --statefulset. Or keep clients away yourself with the hooks"
+                                + " before-node and after-node"));
+    }
+
+    /** The finding for a server without a packet filter. */
+    static Finding noFilter(String node, String reason, String remedy) {
+        return new Finding(
+                node,
+                NO_FILTER,
+                reason + ", so " + RISK,
+                remedy + ". To go on without a filter, add --accept " + NO_FILTER);
+    }
 
     /** Tells the operator what will be done to keep clients away, or what its absence costs. */
     default List<String> describe() throws InterruptedException {

@@ -2,6 +2,7 @@ package dev.catamaran.tool.upgrade;
 
 import dev.catamaran.tool.migrate.Access;
 import dev.catamaran.tool.upgrade.file.CommandName;
+import dev.catamaran.tool.upgrade.plan.Finding;
 import dev.catamaran.tool.upgrade.plan.Step;
 import dev.catamaran.tool.upgrade.settings.SettingsControl;
 import java.io.IOException;
@@ -117,9 +118,21 @@ record ObservedPlatform(
         }
 
         @Override
-        public boolean sendLater(String address, String request)
+        public boolean sendLater(String address, Timer timer)
                 throws IOException, InterruptedException {
-            return real.sendLater(address, request) && restarts.sendLater(address, request);
+            // a renewal of the checks' timer would add a process to every command of every run
+            return (timer.name().equals(Timer.CHECKS) || real.sendLater(address, timer))
+                    && restarts.sendLater(address, timer);
+        }
+
+        @Override
+        public boolean filters(String address) {
+            return real.filters(address);
+        }
+
+        @Override
+        public List<Finding> obstacles() throws InterruptedException {
+            return real.obstacles();
         }
 
         @Override

@@ -7,6 +7,7 @@ import dev.catamaran.tool.upgrade.driver.Driver.Outcome;
 import dev.catamaran.tool.upgrade.driver.Driver.Result;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -15,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The offline strategy on simulated servers, whose clients write until the last moment. */
 class OfflineTest {
 
-    private static Simulation cluster(long seed, int servers, String release) {
+    static Simulation cluster(long seed, int servers, String release) {
         Simulation run = new Simulation(new SimulatedCluster(seed, servers), "anna");
         run.cluster.swaps.begin(release, "2.5.1");
         run.cluster.swaps.offline = true;
@@ -106,6 +107,122 @@ class OfflineTest {
         assertThat(ClientImpactTest.summary(run, run.upgrade()))
                 .containsPattern(
                         "for \\d\\d? s, during the planned restart, and for \\d{3} s in a failed");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void contentThatTheConversionLosesFailsTheStep(boolean hasFilter) {
+        Simulation run = cluster(1, 3, "1.4.2");
+        run.cluster.restarts.hasFilter = hasFilter;
+        run.cluster.swaps.nodeThatMissesElection = "10.0.0.1:8848";
+        run.cluster.swaps.conversion =
+                () -> run.cluster.content.items.remove(SimulatedContent.CONFIG);
+
+        Result result = run.upgrade();
+
+        assertThat(result.outcome()).isEqualTo(hasFilter ? Outcome.UNDONE : Outcome.FAILED);
+        assertThat(result.message()).contains("quiet.yaml", "is missing");
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {20_000, 70_000})
+    void everyServerServesItsConfigsAfterTheLeaderHasMoved(long dumpMs) {
+        Simulation run = cluster(1, 3, "1.4.2");
+        run.cluster.swaps.nodeThatMissesElection = "10.0.0.2:8848";
+        run.cluster.swaps.dumpMs = dumpMs;
+
+        assertEnds(run, run.upgrade(), Outcome.UPGRADED, "2.5.1", "the upgrade");
+        assertThat(run.cluster.content.withoutFiles).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void noWriteComesBetweenTheExportAndTheStopOfNacos132(boolean hasFilter) {
+        Simulation run = cluster(1, 3, "1.3.2");
+        run.cluster.hook =
+                what -> {
+                    if (run.cluster.machines.get(0).version.equals("1.3.2")
+                            && what.equals("pause")) {
+                        run.cluster.clientWrites();
+                    }
+                };
+        run.cluster.restarts.hasFilter = hasFilter;
+
+        assertEnds(run, run.upgrade(), Outcome.UPGRADED, "2.5.1", "the upgrade");
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {5_000, 90_000})
+    void aRestartOnDerbyWakesAServerThatMissedTheElection(long dumpMs) {
+        Simulation run = SwapTest.cluster(1, "2.5.1", "2.5.1");
+        run.cluster.swaps.nodeThatMissesElection = "10.0.0.2:8848";
+        run.cluster.swaps.dumpMs = dumpMs;
+
+        assertEnds(run, run.restart(), Outcome.RESTARTED, "2.5.1", "the restart");
+        assertThat(run.cluster.content.withoutFiles).isEmpty();
+    }
+
+    @Test
+    void anUndoLosesNoWriteOfAnApplicationBesideTheDriver() {
+        Simulation run = cluster(1, 3, "1.4.2");
+        // the last server starts first, so the two others form a majority
+        run.cluster.swaps.hangingNode = "10.0.0.2:8848";
+
+        assertEnds(run, run.upgrade(), Outcome.UNDONE, "1.4.2", "the undo");
+    }
+
+    @Test
+    void aTargetThatServedAfterAKillIsNotUndoneEvenIfItHasEndedSince() {
+        Simulation run = cluster(1, 3, "1.4.2");
+        run.cluster.dropsCalls = false;
+        assertThat(
+                        run.isKilledWhen(
+                                () ->
+                                        run.cluster.commands.stream()
+                                                        .filter(one -> one.startsWith("start-new"))
+                                                        .count()
+                                                == 3,
+                                run::upgrade))
+                .isTrue();
+        for (int minute = 0; minute < 60; minute++) {
+            run.cluster.advance(60_000);
+        }
+        run.cluster.machines.forEach(run.cluster::stop);
+        run.cluster.swaps.hangingNode = "10.0.0.3:8848";
+
+        Result result = run.upgrade();
+
+        assertThat(result.outcome()).isEqualTo(Outcome.FAILED);
+        assertThat(result.message()).contains("clients could reach the new servers");
+        assertEnds(run, run.rollback(), Outcome.ROLLED_BACK, "1.4.2", "the rollback");
+    }
+
+    @Test
+    void aFilterThatHasLapsedForAWhilePreventsTheUndo() {
+        Simulation run = cluster(1, 3, "1.4.2");
+        SimulatedCluster cluster = run.cluster;
+        cluster.dropsCalls = false;
+        AtomicLong lapseEndsMs = new AtomicLong();
+        cluster.hook =
+                what -> {
+                    boolean allServe =
+                            cluster.machines.stream()
+                                    .allMatch(
+                                            one ->
+                                                    one.version.equals("2.5.1")
+                                                            && cluster.answers(one));
+                    if (allServe && lapseEndsMs.get() == 0) {
+                        // as when the driver's machine is suspended
+                        lapseEndsMs.set(cluster.nowMs() + 100_000);
+                        cluster.advance(100_000);
+                        cluster.content.items.remove(SimulatedContent.CONFIG);
+                    }
+                };
+
+        Result result = run.upgrade();
+
+        assertThat(result.outcome()).as(result.message()).isEqualTo(Outcome.FAILED);
+        assertThat(result.message()).contains("clients could reach the new servers");
     }
 
     @Test

@@ -254,12 +254,6 @@ class RestartSequenceTest {
     }
 
     @Test
-    void aRollGoesOnWithoutAFilter() {
-        cluster.restarts.hasFilter = false;
-        assertEnds(run, run.upgrade(), Outcome.UPGRADED, "2.5.1", "the roll");
-    }
-
-    @Test
     void aFilterThatLocksOutTheDriverIsRemovedAtOnce() {
         cluster.restarts.filterLocksOutDriver = true;
         cluster.hook =
@@ -269,6 +263,9 @@ class RestartSequenceTest {
                                         one ->
                                                 cluster.restarts.access(one.address)
                                                         == TrafficControl.Access.EVERYONE);
+        assertThat(run.upgrade().message())
+                .contains("was not stopped", "the packet filter does not work");
+        run.accepted = Set.of(TrafficControl.NO_FILTER);
         assertEnds(run, run.upgrade(), Outcome.UPGRADED, "2.5.1", "the roll");
     }
 

@@ -2,6 +2,9 @@ package dev.catamaran.tool.upgrade;
 
 import dev.catamaran.judgement.Phase;
 import dev.catamaran.registry.digest.RegistryTable;
+import dev.catamaran.registry.records.ClusterKey;
+import dev.catamaran.registry.records.ClusterRecord;
+import dev.catamaran.registry.records.HealthChecker;
 import dev.catamaran.registry.records.InstanceKey;
 import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.registry.records.ServiceKey;
@@ -46,6 +49,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -58,6 +62,10 @@ final class SimulatedCluster implements ClusterClient, Platform, PlatformInspect
     static final String COMPANION = "10.0.0.1:8858";
 
     private static final long SETTLE_MS = 30_000;
+
+    /** An instance whose cluster has no health checker, and that Nacos cannot reach. */
+    static final InstanceKey UNCHECKED =
+            new InstanceKey(ServiceKey.of("public", "G", "partner"), "127.0.0.9", 80, "DEFAULT");
 
     /** One machine. */
     static final class Machine {
@@ -119,6 +127,13 @@ final class SimulatedCluster implements ClusterClient, Platform, PlatformInspect
     Consumer<String> hook = what -> {};
 
     RegistryTable acknowledged = RegistryTable.EMPTY;
+
+    /** Every instance whose registration was acknowledged. */
+    private final Set<String> written = new HashSet<>();
+
+    /** Whether a starting server probes {@link #UNCHECKED} before it has read its settings. */
+    boolean probesAtStart;
+
     Phase phase = Phase.LEGACY;
     Optional<String> hold = Optional.empty();
     List<String> preflight = List.of();
@@ -290,7 +305,9 @@ final class SimulatedCluster implements ClusterClient, Platform, PlatformInspect
 
     void clientWrites() {
         lastWriteMs = nowMs;
-        if (hasLeader()) {
+        // these clients run beside the driver, so they pass the rules that admit it
+        if (hasLeader()
+                && answering().stream().anyMatch(one -> restarts.takesWrites(one.address))) {
             InstanceKey key =
                     new InstanceKey(
                             ServiceKey.of("public", "DEFAULT_GROUP", "orders-" + writes),
@@ -299,8 +316,70 @@ final class SimulatedCluster implements ClusterClient, Platform, PlatformInspect
                             "DEFAULT");
             acknowledged =
                     acknowledged.with(InstanceRecord.persistent(key, 1, true, new TreeMap<>()));
+            written.add(key.toString());
             replicate();
         }
+    }
+
+    Set<String> lostWrites() {
+        Set<String> lost = new TreeSet<>(written);
+        acknowledged
+                .entries()
+                .values()
+                .forEach(
+                        entry ->
+                                entry.instances()
+                                        .keySet()
+                                        .forEach(key -> lost.remove(key.toString())));
+        return lost;
+    }
+
+    void registerUnchecked() {
+        ClusterRecord defaults =
+                ClusterRecord.ofDefaults(new ClusterKey(UNCHECKED.service(), UNCHECKED.cluster()));
+        ClusterRecord unchecked =
+                new ClusterRecord(
+                        defaults.key(),
+                        new HealthChecker.None(),
+                        defaults.checkPort(),
+                        defaults.useInstancePort(),
+                        defaults.metadata(),
+                        defaults.extras());
+        acknowledged =
+                acknowledged.with(
+                        InstanceRecord.persistent(UNCHECKED, 1, true, new TreeMap<>())
+                                .withHealthy(true));
+        acknowledged =
+                acknowledged.with(
+                        acknowledged
+                                .entry(UNCHECKED.service())
+                                .orElseThrow()
+                                .withCluster(unchecked));
+        replicate();
+    }
+
+    boolean isUncheckedHealthy() {
+        return acknowledged
+                .entry(UNCHECKED.service())
+                .orElseThrow()
+                .instances()
+                .get(UNCHECKED)
+                .healthy();
+    }
+
+    void setUncheckedHealth(boolean healthy) {
+        UnaryOperator<RegistryTable> change =
+                table ->
+                        table.entry(UNCHECKED.service())
+                                .map(
+                                        entry ->
+                                                table.with(
+                                                        entry.instances()
+                                                                .get(UNCHECKED)
+                                                                .withHealthy(healthy)))
+                                .orElse(table);
+        acknowledged = change.apply(acknowledged);
+        machines.forEach(one -> one.records = change.apply(one.records));
     }
 
     void replicate() {
@@ -459,6 +538,9 @@ final class SimulatedCluster implements ClusterClient, Platform, PlatformInspect
     @Override
     public void write(String address, Canary canary, String value) throws IOException {
         reach(address);
+        if (restarts.access(address) == TrafficControl.Access.READ_ONLY) {
+            throw new IOException("connection reset");
+        }
         changes++;
         if (canary.equals(Canary.LOCK)) {
             withoutLock.clear();
@@ -517,15 +599,15 @@ final class SimulatedCluster implements ClusterClient, Platform, PlatformInspect
     @Override
     public void storeChecks(String address, boolean on) throws IOException {
         reach(address);
-        change(
-                "stored checks " + on,
-                () -> {
-                    storedChecks = on;
-                    forbid(!restarts.holdingPushes.isEmpty(), "held pushes were stored");
-                    machines.stream()
-                            .filter(machine -> !machine.version.matches("2\\.[23]\\..*"))
-                            .forEach(machine -> machine.checks = on);
-                });
+        change("stored checks " + on, () -> applyStoredChecks(on));
+    }
+
+    void applyStoredChecks(boolean on) {
+        storedChecks = on;
+        forbid(!restarts.holdingPushes.isEmpty(), "held pushes were stored");
+        machines.stream()
+                .filter(machine -> !machine.version.matches("2\\.[23]\\..*"))
+                .forEach(machine -> machine.checks = on);
     }
 
     @Override
@@ -877,6 +959,10 @@ final class SimulatedCluster implements ClusterClient, Platform, PlatformInspect
     void launch(Machine machine, Software software) {
         machine.process = software;
         machine.starts++;
+        content.withoutFiles.remove(machine.address);
+        if (probesAtStart) {
+            setUncheckedHealth(false);
+        }
         if (replaysDeletionOfLock) {
             withoutLock.add(machine.address);
         }

@@ -31,6 +31,9 @@ final class SimulatedContent implements ContentClient {
     /** Configs of the default namespace that Nacos 3.x has written only to the tenant public. */
     final Map<ConfigKey, String> imported = new HashMap<>();
 
+    /** The servers that have erased their config files, and so serve none until they restart. */
+    final Set<String> withoutFiles = new HashSet<>();
+
     boolean ignoresRepairs;
     boolean unreadable;
     boolean staleCopies;
@@ -94,6 +97,24 @@ final class SimulatedContent implements ContentClient {
         }
         return Optional.ofNullable(
                 items.get(new ContentKey(ContentKey.Type.CONFIG, config.indexKey())));
+    }
+
+    @Override
+    public List<StoredConfig> sample(String address) throws IOException {
+        cluster.reach(address);
+        return List.of(new StoredConfig(CONFIG.config().orElseThrow(), "first"));
+    }
+
+    @Override
+    public List<StoredConfig> unserved(String address, List<StoredConfig> configs)
+            throws IOException {
+        return withoutFiles.contains(cluster.reach(address).address) ? configs : List.of();
+    }
+
+    @Override
+    public long historyId(String address) {
+        // simulated servers share one history
+        return 0;
     }
 
     Set<String> digests() {

@@ -9,6 +9,7 @@ import dev.catamaran.tool.model.config.ConfigKey;
 import dev.catamaran.tool.upgrade.SimulatedCluster.Machine;
 import dev.catamaran.tool.upgrade.TrafficControl.Access;
 import dev.catamaran.tool.upgrade.plan.ClientMove;
+import dev.catamaran.tool.upgrade.plan.Finding;
 import dev.catamaran.tool.upgrade.plan.Software;
 import dev.catamaran.tool.upgrade.settings.TemporarySetting;
 import java.io.IOException;
@@ -81,6 +82,7 @@ final class SimulatedRestarts implements RestartClient, TrafficControl {
     private long delayedSinceMs = -1;
     private long retransmittedAtMs;
     boolean hasFilter = true;
+
     boolean hasInstances = true;
     boolean losesInstancesAtAStop;
     boolean filterLocksOutDriver;
@@ -90,7 +92,18 @@ final class SimulatedRestarts implements RestartClient, TrafficControl {
     boolean offline = true;
 
     private final Map<String, Rule> rules = new HashMap<>();
-    private final Map<String, Long> timers = new HashMap<>();
+
+    /** When each timer fires, by its server and name. */
+    private final Map<List<String>, Long> timers = new HashMap<>();
+
+    private final Set<String> timersThatStore = new HashSet<>();
+
+    /** Whether the nodes can run timers. Otherwise only the driver's machine can. */
+    boolean nodesRunTimers = true;
+
+    /** Instances that a starting server has put back, and that get no heartbeats. */
+    final Set<String> silent = new HashSet<>();
+
     private final Map<String, Long> configsCurrentAtMs = new HashMap<>();
     final Map<String, Long> editsExpireAtMs = new HashMap<>();
     private final Map<String, Long> replicatedAtMs = new HashMap<>();
@@ -113,6 +126,10 @@ final class SimulatedRestarts implements RestartClient, TrafficControl {
         return rule == null || rule.untilMs() <= cluster.nowMs() ? Access.EVERYONE : rule.access();
     }
 
+    boolean takesWrites(String address) {
+        return access(address) != Access.READ_ONLY && !refusingWrites.contains(address);
+    }
+
     private boolean anyAcknowledgesRefusals() {
         return cluster.machines.stream().anyMatch(one -> one.version.equals("2.0.3"));
     }
@@ -131,11 +148,10 @@ final class SimulatedRestarts implements RestartClient, TrafficControl {
     }
 
     void timePasses() {
-        for (String address : List.copyOf(timers.keySet())) {
-            if (timers.get(address) <= cluster.nowMs()) {
-                timers.remove(address);
-                holdingPushes.remove(address);
-                refusingWrites.remove(address);
+        for (List<String> timer : List.copyOf(timers.keySet())) {
+            if (timers.get(timer) <= cluster.nowMs()) {
+                timers.remove(timer);
+                fire(timer.get(0), timer.get(1));
             }
         }
         offline &=
@@ -147,6 +163,26 @@ final class SimulatedRestarts implements RestartClient, TrafficControl {
                                                 && !cluster.settings.has(
                                                         due.getKey(),
                                                         TemporarySetting.EDIT_EXPIRY));
+    }
+
+    private void fire(String address, String timer) {
+        switch (timer) {
+            case Timer.PUSHES -> holdingPushes.remove(address);
+            case Timer.WRITES -> refusingWrites.remove(address);
+            default -> {
+                Machine machine = cluster.machine(address);
+                if (cluster.answers(machine)) {
+                    machine.checks = true;
+                    if (timersThatStore.contains(address)) {
+                        cluster.applyStoredChecks(true);
+                    }
+                }
+            }
+        }
+    }
+
+    boolean hasTimers() {
+        return timers.keySet().stream().anyMatch(timer -> timer.contains(Timer.CHECKS));
     }
 
     void driverDies() {
@@ -169,6 +205,13 @@ final class SimulatedRestarts implements RestartClient, TrafficControl {
                             && access(address) != Access.DRIVER
                             && access(address) != Access.ISOLATED,
                     "a stopping server took writes");
+            cluster.forbid(
+                    !filters()
+                            && access(address) == Access.EVERYONE
+                            && machine.version.startsWith("2.")
+                            && cluster.answers(machine)
+                            && !refusingWrites.contains(address),
+                    "a server without a filter took writes until its stop");
             List<String> others =
                     nacosServers().stream().filter(other -> !other.equals(address)).toList();
             connections(address).forEach(id -> reconnect(id, others.get(0)));
@@ -176,6 +219,7 @@ final class SimulatedRestarts implements RestartClient, TrafficControl {
         hasInstances &= !losesInstancesAtAStop;
         holdingPushes.remove(address);
         editsExpireAtMs.remove(address);
+        refusingWrites.remove(address);
         cluster.settings.stops(address);
         configsCurrentAtMs.remove(address);
     }
@@ -221,6 +265,7 @@ final class SimulatedRestarts implements RestartClient, TrafficControl {
     @Override
     public boolean restrict(String address, Access access) {
         if (hasFilter) {
+
             cluster.forbid(
                     access(address) == Access.DRIVER
                             && access == Access.PEERS
@@ -288,11 +333,34 @@ final class SimulatedRestarts implements RestartClient, TrafficControl {
     }
 
     @Override
-    public boolean sendLater(String address, String request) {
+    public boolean sendLater(String address, Timer timer) {
+        return nodesRunTimers && sendLaterFromHere(address, timer);
+    }
+
+    @Override
+    public boolean sendLaterFromHere(String address, Timer timer) {
         timers.compute(
-                address,
-                (key, earlier) -> request.isEmpty() ? null : cluster.nowMs() + TIMEOUT.toMillis());
+                List.of(address, timer.name()),
+                (key, earlier) ->
+                        timer.requests().isEmpty()
+                                ? null
+                                : cluster.nowMs() + timer.delay().toMillis());
+        if (timer.requests().contains("store")) {
+            timersThatStore.add(address);
+        }
         return true;
+    }
+
+    @Override
+    public boolean filters(String address) {
+        return hasFilter;
+    }
+
+    @Override
+    public List<Finding> obstacles() {
+        return hasFilter
+                ? List.of()
+                : List.of(TrafficControl.noFilter("", "nft is missing", "install it"));
     }
 
     @Override
@@ -408,8 +476,31 @@ final class SimulatedRestarts implements RestartClient, TrafficControl {
     }
 
     @Override
-    public String requestToResumePushes(String address) {
-        return "resume";
+    public Timer timerToResumePushes(String address) {
+        return new Timer(Timer.PUSHES, TIMEOUT, List.of("resume"));
+    }
+
+    @Override
+    public Timer timerToResumeChecks(String address, boolean stored) throws IOException {
+        if (!cluster.answers(cluster.machine(address))) {
+            throw new IOException(address + " does not answer");
+        }
+        return new Timer(Timer.CHECKS, Duration.ofMinutes(4), List.of(stored ? "store" : "set"));
+    }
+
+    @Override
+    public void setHealth(String address, List<InstanceRecord> instances) throws IOException {
+        for (InstanceRecord instance : instances) {
+            if (!takesWrites(cluster.reach(address).address)) {
+                throw new IOException("connection reset");
+            }
+            cluster.setUncheckedHealth(instance.healthy());
+        }
+    }
+
+    @Override
+    public boolean removeIfSilent(String address, String instance, Duration silence) {
+        return silent.contains(instance) && cluster.ephemeral.remove(instance);
     }
 
     @Override
@@ -492,8 +583,8 @@ final class SimulatedRestarts implements RestartClient, TrafficControl {
     }
 
     @Override
-    public String requestToAcceptWrites(String address) {
-        return "accept";
+    public Timer timerToAcceptWrites(String address) {
+        return new Timer(Timer.WRITES, TIMEOUT, List.of("accept"));
     }
 
     @Override

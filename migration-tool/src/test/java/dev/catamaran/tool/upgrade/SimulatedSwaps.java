@@ -60,7 +60,17 @@ final class SimulatedSwaps implements SwapClient {
     /** A node on Derby whose later release opens its port only after a second election. */
     String nodeThatMissesElection = "";
 
+    /** How long a server on Derby writes its config files, once it has heard of a leader. */
+    long dumpMs;
+
+    /** What the conversion of the data does besides. */
+    Runnable conversion = () -> {};
+
+    /** The driver's last export, which is the only source for Nacos 1.3.2. */
+    RegistryTable exported = RegistryTable.EMPTY;
+
     private final Map<String, RegistryTable> packed = new HashMap<>();
+    private long launchedAtMs;
     private RegistryTable merged = RegistryTable.EMPTY;
 
     SimulatedSwaps(SimulatedCluster cluster) {
@@ -89,7 +99,11 @@ final class SimulatedSwaps implements SwapClient {
         SimulatedCluster.Machine next = cluster.machine(successor);
         if (next != cluster.leader) {
             SimulatedCluster.Machine waiting = cluster.machine(nodeThatMissesElection);
-            waiting.answersAtMs = Math.min(waiting.answersAtMs, cluster.nowMs());
+            if (waiting.answersAtMs == Long.MAX_VALUE) {
+                waiting.answersAtMs = cluster.nowMs() + dumpMs;
+            } else if (waiting.answersAtMs > cluster.nowMs()) {
+                cluster.content.withoutFiles.add(waiting.address);
+            }
             cluster.leader = next;
         }
     }
@@ -131,12 +145,17 @@ final class SimulatedSwaps implements SwapClient {
         switch (name) {
             case STOP_OLD, STOP_NEW -> cluster.stop(machine);
             case PACK_OLD ->
-                    packed.put(machine.address, home == null ? machine.records : home.records());
+                    packed.put(
+                            machine.address,
+                            step.from().equals("1.3.2")
+                                    ? exported
+                                    : home == null ? machine.records : home.records());
             case PACK_NEW -> packed.put(machine.address, machine.records);
             case PREPARE_NEW -> {
                 homes.putIfAbsent(
                         machine.address, new Home(machine.version, machine.records, step.to()));
                 machine.records = merged;
+                conversion.run();
             }
             case RETURN_PACKED ->
                     homes.computeIfPresent(
@@ -160,16 +179,17 @@ final class SimulatedSwaps implements SwapClient {
                                     && (isDatabaseBeingConverted()
                                             || List.of(hangingNode, nodeThatMissesElection)
                                                     .contains(machine.address));
+                    // the commands of one round take at most 3 s each
                     cluster.forbid(
                             isNew
                                     && usesDerby()
                                     && cluster.machines.stream()
-                                            .anyMatch(
-                                                    one ->
-                                                            one.process != Software.NONE
-                                                                    && one.answersAtMs
-                                                                            <= cluster.nowMs()),
+                                                    .filter(one -> one.process != Software.NONE)
+                                                    .count()
+                                            == 1
+                                    && cluster.nowMs() - launchedAtMs > 3_000,
                             "a server on Derby had to answer without a majority");
+                    launchedAtMs = cluster.nowMs();
                     // each keeps its raft log, or all have the same snapshot
                     cluster.coldStart = false;
                     cluster.launch(machine, software(machine.version));
@@ -255,7 +275,8 @@ final class SimulatedSwaps implements SwapClient {
             reported.put(machine.address, release);
         }
         cluster.stopped(machine).version = release;
-        machine.hangsAtStart = release.equals(hangingRelease);
+        machine.hangsAtStart =
+                release.equals(hangingRelease) || machine.address.equals(nodeThatMissesElection);
         cluster.launch(machine, software(release));
     }
 

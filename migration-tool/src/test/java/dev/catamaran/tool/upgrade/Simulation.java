@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -107,7 +108,7 @@ public final class Simulation implements JobStore {
 
     /** Also of a single server, as the handover asks for it. */
     Result restartAny() {
-        return run(admission -> admission.restartAny(platform));
+        return run(admission -> admission.restartAny(platform, accepted));
     }
 
     Result secure() {
@@ -124,7 +125,7 @@ public final class Simulation implements JobStore {
     }
 
     Result restart() {
-        return run(admission -> admission.restart(platform));
+        return run(admission -> admission.restart(platform, accepted));
     }
 
     Result rollback() {
@@ -187,6 +188,7 @@ public final class Simulation implements JobStore {
     @Override
     public void saveCarried(RegistryTable records, String source) throws IOException {
         carried = Optional.of(records);
+        cluster.swaps.exported = records;
         if (carriedFile.isPresent()) {
             Files.writeString(carriedFile.get(), "export of " + source);
         }
@@ -265,6 +267,10 @@ public final class Simulation implements JobStore {
                         throw new Killed(what);
                     }
                 };
+        return isKilled(run);
+    }
+
+    private boolean isKilled(Runnable run) {
         try {
             run.run();
             return false;
@@ -274,6 +280,17 @@ public final class Simulation implements JobStore {
             cluster.endWatcher();
             cluster.hook = what -> {};
         }
+    }
+
+    /** Kills the driver as soon as a condition holds, and says whether it did. */
+    boolean isKilledWhen(BooleanSupplier condition, Runnable run) {
+        cluster.hook =
+                what -> {
+                    if (condition.getAsBoolean()) {
+                        throw new Killed(what);
+                    }
+                };
+        return isKilled(run);
     }
 
     /** Every node runs this, with all acknowledged writes, and nothing of the driver is left. */

@@ -56,6 +56,7 @@ class SwapTest {
         assertThat(cluster.violations).as(which).isEmpty();
         assertThat(cluster.storedChecks).as(which).isTrue();
         simulation.assertClientsAreServed(which);
+        assertThat(cluster.lostWrites()).as(which).isEmpty();
         assertThat(cluster.machines)
                 .as(which)
                 .allSatisfy(
@@ -180,6 +181,7 @@ class SwapTest {
         simulation.undoesHarm = true;
         simulation.cluster.restarts.hasFilter = hasFilter;
         simulation.confirms = false;
+        simulation.accepted = Set.of(TrafficControl.NO_FILTER);
         simulation.upgrade();
         simulation.confirms = true;
         simulation.cluster.swaps.hangingRelease = "3.0.3";
@@ -389,7 +391,7 @@ class SwapTest {
                     }
                 };
         assertThat(simulation.upgrade().outcome()).isEqualTo(Outcome.UPGRADED);
-        assertThat(atStart).containsExactly(TrafficControl.Access.PEERS);
+        assertThat(atStart).containsExactly(TrafficControl.Access.READ_ONLY);
         assertThat(cluster.restarts.access(cluster.leader.address))
                 .isEqualTo(TrafficControl.Access.EVERYONE);
     }

@@ -39,7 +39,9 @@ class TakeOverTest {
         SINGLE_UNDO(() -> failing(SwapTest.single(1)), Simulation::upgrade),
         RESTART(() -> rolling("2.5.1", "2.5.1"), Simulation::restart),
         SINGLE(() -> SwapTest.single(1), Simulation::upgrade),
-        SINGLE_ROLLBACK(() -> until(SwapTest.single(1), "replace"), Simulation::rollback);
+        SINGLE_ROLLBACK(() -> until(SwapTest.single(1), "replace"), Simulation::rollback),
+        OFFLINE(() -> offline(), Simulation::upgrade),
+        OFFLINE_ROLLBACK(() -> until(offline(), "replace"), Simulation::rollback);
 
         private final Supplier<Simulation> cluster;
         private final Function<Simulation, Result> command;
@@ -57,6 +59,12 @@ class TakeOverTest {
     private static Simulation rolling(String from, String to) {
         Simulation run = SwapTest.cluster(1, from, to);
         run.cluster.restarts.delaysWrites = true;
+        run.cluster.dropsCalls = false;
+        return run;
+    }
+
+    private static Simulation offline() {
+        Simulation run = OfflineTest.cluster(1, 3, "1.4.2");
         run.cluster.dropsCalls = false;
         return run;
     }
@@ -100,7 +108,8 @@ class TakeOverTest {
                                 .toList(),
                 "stored checks", cluster.storedChecks,
                 "held pushes", Set.copyOf(cluster.restarts.holdingPushes),
-                "refused writes", Set.copyOf(cluster.restarts.refusingWrites),
+                "refused or lost writes",
+                        List.of(Set.copyOf(cluster.restarts.refusingWrites), cluster.lostWrites()),
                 "settings", Set.copyOf(cluster.settings.inForce),
                 "reloaders", Set.copyOf(cluster.settings.reloaders),
                 "filters",
@@ -231,7 +240,7 @@ class TakeOverTest {
                 };
         assertThat(differences(Job.ROLL, planted))
                 .isNotEmpty()
-                .allMatch(one -> one.contains("refused writes: [planted]"));
+                .allMatch(one -> one.contains("refused or lost writes: [[planted], []]"));
     }
 
     private static Simulation killedWithChecksOff() {

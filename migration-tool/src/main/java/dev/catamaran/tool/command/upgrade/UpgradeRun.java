@@ -217,7 +217,7 @@ final class UpgradeRun {
                         case ROLLBACK ->
                                 Optional.of(
                                         admission.rollback(platform.inspector()::targetRelease));
-                        case RESTART -> Optional.of(admission.restart(platform));
+                        case RESTART -> Optional.of(admission.restart(platform, common.accepted()));
                         case HANDOVER -> admission.handover(platform, common.accepted());
                         case SECURE -> admission.secure(platform, common.accepted());
                     };

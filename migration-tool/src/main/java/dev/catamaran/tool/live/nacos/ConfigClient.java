@@ -185,6 +185,19 @@ public final class ConfigClient {
         return false;
     }
 
+    /** The content that an application gets, which a server reads from its own files. */
+    public Optional<String> readAsClient(ConfigKey key) throws IOException {
+        ServedConfig config = new ServedConfig(key.group(), key.dataId(), kind);
+        ServerReply reply =
+                server.once(
+                        config.reading()
+                                .inQuery(
+                                        isV3 ? "namespaceId" : "tenant",
+                                        namespaceId(key.namespace())));
+        requireLegalKey(reply);
+        return config.content(reply);
+    }
+
     private ServerCall detail(ConfigKey key) {
         return isV3 ? call("GET", "", key) : call("GET", "", key).with("show", "all");
     }

@@ -128,6 +128,15 @@ public record Instances(Transport transport, ServerKind kind) {
         return withFields("PUT", adminPath(), instance, instance.enabled());
     }
 
+    /** The request that sets the health of an instance whose cluster has no health checker. */
+    public ServerCall healthUpdate(InstanceRecord instance) {
+        return call(
+                        "PUT",
+                        kind.isV3() ? "/v3/admin/ns/health/instance" : "/v1/ns/health/instance",
+                        instance)
+                .inQuery("healthy", Boolean.toString(instance.healthy()));
+    }
+
     /** Asks the server to remove a service, which it refuses unless that is empty. */
     public void removeIfEmpty(ServiceKey service) throws IOException {
         ServerCall call = ServerCall.of("DELETE", Interface.of(kind).service());

@@ -61,15 +61,17 @@ public record NamingClients(Transport transport, ServerKind kind) {
 
     /** Whether this server, as the owner, says that the address has stopped sending heartbeats. */
     public boolean isSilent(InstanceKey key) throws IOException {
+        return isSilent(key, HEARTBEAT_TIMEOUT);
+    }
+
+    /** The same for another length of the silence. */
+    public boolean isSilent(InstanceKey key, Duration silence) throws IOException {
         ServerReply reply = transport.send(get("").with("clientId", key.address() + "#true"));
         OptionalLong lastMs = reply.jsonIfOk().at("/data/lastUpdatedTime").longValueOpt();
         return lastMs.isPresent()
                 && new ServerApi(transport, kind)
                         .clock()
-                        .filter(
-                                now ->
-                                        now.minus(HEARTBEAT_TIMEOUT).toEpochMilli()
-                                                > lastMs.getAsLong())
+                        .filter(now -> now.minus(silence).toEpochMilli() > lastMs.getAsLong())
                         .isPresent();
     }
 

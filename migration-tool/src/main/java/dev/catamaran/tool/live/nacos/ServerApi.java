@@ -319,6 +319,12 @@ public record ServerApi(Transport transport, ServerKind kind) {
         transport.send(switchCall("doubleWriteEnabled", false)).requireOk();
     }
 
+    /** The requests that turn health checks on: in this server's memory, and then in the store. */
+    public List<ServerCall> checkResumptions(boolean stored) {
+        ServerCall inMemory = checkSwitch(true).inQuery("debug", "true");
+        return stored ? List.of(inMemory, checkSwitch(true)) : List.of(inMemory);
+    }
+
     private ServerCall checkSwitch(boolean on) {
         return switchCall("check", on);
     }

@@ -11,7 +11,7 @@ import dev.catamaran.tool.upgrade.container.EngineCheck;
 import dev.catamaran.tool.upgrade.container.NewFile;
 import dev.catamaran.tool.upgrade.file.Compose;
 import dev.catamaran.tool.upgrade.plan.Finding;
-import dev.catamaran.tool.upgrade.platform.Resources;
+import dev.catamaran.tool.upgrade.process.Resources;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

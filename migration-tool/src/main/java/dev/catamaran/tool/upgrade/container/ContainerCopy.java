@@ -8,7 +8,7 @@ import dev.catamaran.tool.companion.RunningServer;
 import dev.catamaran.tool.home.HomeCopy;
 import dev.catamaran.tool.home.ServerJar;
 import dev.catamaran.tool.model.Refusal;
-import dev.catamaran.tool.upgrade.platform.Resources;
+import dev.catamaran.tool.upgrade.process.Resources;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

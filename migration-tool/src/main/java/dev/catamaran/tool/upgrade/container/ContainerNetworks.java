@@ -3,6 +3,8 @@ package dev.catamaran.tool.upgrade.container;
 import dev.catamaran.tool.live.HostNames;
 import dev.catamaran.tool.upgrade.file.Node;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
+import dev.catamaran.tool.upgrade.process.CommandProcess.Input;
+import dev.catamaran.tool.upgrade.process.CommandProcess.Output;
 import dev.catamaran.tool.upgrade.traffic.Bash;
 import dev.catamaran.tool.upgrade.traffic.PacketFilter;
 import java.io.IOException;
@@ -13,10 +15,19 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Reaches containers, for their packet filters and timers. The filter is a program of the engine's
- * machine, and its rules go into the container's own network namespace.
+ * Reaches containers, for their packet filters and timers. The filter runs in a container of
+ * Catamaran's image that shares the server's network, which needs no right beyond the engine. A
+ * kernel without nftables needs the iptables of the engine's machine instead, and sudo.
  */
-record ContainerNetworks(UpgradeFile file, EnginePlatform platform) implements PacketFilter.Nodes {
+record ContainerNetworks(UpgradeFile file, EnginePlatform platform, String image)
+        implements PacketFilter.Nodes {
+
+    /** Each use renews this file, and the container ends when it has been idle for a minute. */
+    private static final String USED = "/dev/shm/catamaran-filter";
+
+    private static final String WAIT =
+            "trap exit TERM; touch %1$s; while [ -n \"$(find %1$s -mmin -1)\" ]; do sleep 5 & wait; done"
+                    .formatted(USED);
 
     private Bash bash(String address, String... command) {
         DockerEngine engine = platform.engine(address);
@@ -29,8 +40,88 @@ record ContainerNetworks(UpgradeFile file, EnginePlatform platform) implements P
         // the host's network stays while its container is stopped
         return platform.container(address)
                 .filter(one -> one.isRunning() || one.usesHostNetwork())
-                .map(one -> one.usesHostNetwork() ? "" : one.pid())
-                .map(pid -> new PacketFilter.Network(bash(address, "bash", "-s"), pid));
+                .map(
+                        one ->
+                                new PacketFilter.Network(
+                                        script -> filter(address, one, script),
+                                        one.usesHostNetwork() ? "" : one.pid()));
+    }
+
+    private String filter(String address, Container server, String script)
+            throws IOException, InterruptedException {
+        Bash onMachine = bash(address, "bash", "-s");
+        try {
+            String output =
+                    inNetworkOf(address, server, "touch " + USED + "; entered=yes\n" + script);
+            return isUnfiltered(output) ? onMachine.run(script) : output;
+        } catch (IOException failed) {
+            if (!server.usesHostNetwork()
+                    && platform.container(address)
+                            .filter(now -> now.isRunning() && now.pid().equals(server.pid()))
+                            .isEmpty()) {
+                // its network has ended meanwhile
+                return PacketFilter.NO_PROGRAM;
+            }
+            String output = onMachine.run(script);
+            if (isUnfiltered(output)) {
+                throw failed;
+            }
+            return output;
+        }
+    }
+
+    private static boolean isUnfiltered(String output) {
+        return output.strip().endsWith(PacketFilter.NO_PROGRAM);
+    }
+
+    /**
+     * The container stays for the next calls, because a delay of writes has no time to start one.
+     */
+    private String inNetworkOf(String address, Container server, String script)
+            throws IOException, InterruptedException {
+        boolean isHost = server.usesHostNetwork();
+        String name = "catamaran-filter-" + (isHost ? "host" : server.pid());
+        Bash inside =
+                bash(address, "docker", "exec", "-i", "--env=SSH_CONNECTION", name, "bash", "-s");
+        try {
+            return inside.run(script);
+        } catch (IOException absent) {
+            // the machine's processes show which proxies run there
+            Output started =
+                    platform.engine(address)
+                            .attempt(
+                                    List.of(
+                                            "docker",
+                                            "run",
+                                            "--detach",
+                                            "--rm",
+                                            "--name=" + name,
+                                            "--network="
+                                                    + (isHost
+                                                            ? "host"
+                                                            : "container:" + server.id()),
+                                            "--pid=host",
+                                            "--cap-add=NET_ADMIN",
+                                            "--user=0",
+                                            "--log-driver=none",
+                                            "--entrypoint=sh",
+                                            image,
+                                            "-c",
+                                            WAIT),
+                                    Input.NONE);
+            // another thread may have started it first
+            if (!started.err().contains("Conflict")) {
+                started.outOrFail("no container with NET_ADMIN can be started: ");
+            }
+            return inside.run(script);
+        }
+    }
+
+    @Override
+    public String remedy(String address) {
+        return "let the engine start containers with --cap-add=NET_ADMIN and --pid=host, on a"
+                + " kernel with nftables. Or install iptables on the engine's machine, and let"
+                + " the driver's user run nsenter by sudo without a password";
     }
 
     @Override

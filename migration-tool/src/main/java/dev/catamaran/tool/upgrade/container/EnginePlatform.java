@@ -459,12 +459,16 @@ public abstract class EnginePlatform implements ServerControl {
 
     @Override
     public TrafficControl traffic() {
-        return new PacketFilter(file, new ContainerNetworks(file, this));
+        return new PacketFilter(file, networks());
     }
 
     @Override
     public SettingsControl settingsControl() {
-        return ScriptedSettings.inContainers(new ContainerNetworks(file, this)::shell);
+        return ScriptedSettings.inContainers(networks()::shell);
+    }
+
+    private ContainerNetworks networks() {
+        return new ContainerNetworks(file, this, deployment.image());
     }
 
     /** The data is copied, and a container is made and started. */

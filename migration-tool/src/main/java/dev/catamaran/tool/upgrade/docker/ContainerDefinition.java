@@ -5,8 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.catamaran.tool.live.nacos.ServerApi;
 import dev.catamaran.tool.upgrade.container.MountPoints;
-import dev.catamaran.tool.upgrade.platform.Resources;
 import dev.catamaran.tool.upgrade.process.CommandProcess;
+import dev.catamaran.tool.upgrade.process.Resources;
 import dev.catamaran.tool.upgrade.traffic.Bash;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -14,6 +14,7 @@ import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
 import dev.catamaran.tool.upgrade.plan.CheckText;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
+import dev.catamaran.tool.upgrade.plan.Finding;
 import dev.catamaran.tool.upgrade.plan.NodeState;
 import dev.catamaran.tool.upgrade.plan.Planner;
 import dev.catamaran.tool.upgrade.plan.RunPlan;
@@ -139,18 +140,19 @@ public record Admission(
     }
 
     /** The progress with which a rolling restart begins or goes on. */
-    public JobProgress restart(Platform platform) throws StepFailedException, InterruptedException {
+    public JobProgress restart(Platform platform, Set<String> accepted)
+            throws StepFailedException, InterruptedException {
         if (observer.file().way() == Way.SINGLE && resumed(job -> true).isEmpty()) {
             throw new StepFailedException(
                     "a single server has no peer to take its clients. Restart it as you usually"
                             + " do");
         }
         observer.say("note: " + SecurityNotes.ROTATION);
-        return restartAny(platform);
+        return restartAny(platform, accepted);
     }
 
     /** The same, also for a single server whose operator has agreed to the outage. */
-    public JobProgress restartAny(Platform platform)
+    public JobProgress restartAny(Platform platform, Set<String> accepted)
             throws StepFailedException, InterruptedException {
         refuseOtherDrivers();
         Optional<JobProgress> resumed = resumed(job -> job.restarts() && !job.secures());
@@ -179,6 +181,7 @@ public record Admission(
                         "a healthy cluster",
                         Duration.ofSeconds(15),
                         () -> observer.state().unready(allowed)));
+        refuseUnprotectedRestart(platform, accepted);
         platform.inspector()
                 .traffic()
                 .describe()
@@ -225,7 +228,7 @@ public record Admission(
         }
         result.notes().forEach(observer::warn);
         return result.needsRestart() || open.isPresent()
-                ? Optional.of(restartAny(platform))
+                ? Optional.of(restartAny(platform, accepted))
                 : Optional.empty();
     }
 
@@ -258,9 +261,19 @@ public record Admission(
                 .flatMap(one -> one.steps().stream())
                 .anyMatch(step -> step.kind() == Step.Kind.RESTART)) {
             refuseRestartOfTwo();
+            refuseUnprotectedRestart(platform, accepted);
         }
         plan.ifPresent(one -> one.lines().forEach(observer.log()));
         return plan.map(one -> JobProgress.of(false, one.steps(), paused()));
+    }
+
+    private void refuseUnprotectedRestart(Platform platform, Set<String> accepted)
+            throws StepFailedException, InterruptedException {
+        List<Finding> findings =
+                UpgradeCheck.missingFilters(observer.file(), platform.inspector(), accepted);
+        if (!findings.isEmpty()) {
+            throw StepFailedException.of("the restarts cannot begin", findings);
+        }
     }
 
     private void refuseRestartOfTwo() throws StepFailedException {

@@ -50,15 +50,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /** Takes the steps of a job one after the other, each followed by its gate. */
 public final class Driver {
 
     private static final long SOAK_ROUND_MS = 60_000;
-
-    /** Long differences would not fit the journal; the export is there for the rest. */
-    private static final int DIFFERENCES_NAMED = 10;
 
     /** How a run ends. */
     public enum Outcome {
@@ -625,18 +621,18 @@ public final class Driver {
         Inventory now = observer.inventory(file.addresses().get(0));
         List<Difference> changes =
                 Agreement.differences(before.get(), now.records(), now.hidesEmptyClusters());
-        String named =
-                changes.stream()
-                        .filter(change -> change.kind() != Difference.Kind.ADDED)
-                        .limit(DIFFERENCES_NAMED)
-                        .map(one -> "\n    " + Agreement.describe(one, "the backup", "the cluster"))
-                        .collect(Collectors.joining());
-        return "since the backup, %d records were added, %d changed and %d removed%s"
+        changes.stream()
+                .filter(change -> change.kind() != Difference.Kind.ADDED)
+                .forEach(
+                        one ->
+                                job.store()
+                                        .log(Agreement.describe(one, "the backup", "the cluster")));
+        // the gate of each restart has compared the records, so these changes came in between
+        return "since the backup, clients have added %d records, changed %d and removed %d"
                 .formatted(
                         count(changes, Difference.Kind.ADDED),
                         count(changes, Difference.Kind.CHANGED),
-                        count(changes, Difference.Kind.REMOVED),
-                        named);
+                        count(changes, Difference.Kind.REMOVED));
     }
 
     private static long count(List<Difference> changes, Difference.Kind kind) {

@@ -13,6 +13,7 @@ import dev.catamaran.tool.upgrade.PlatformInspector;
 import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.TrafficControl;
 import dev.catamaran.tool.upgrade.callers.AccessLog;
+import dev.catamaran.tool.upgrade.file.UpgradeFile;
 import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.impact.ImpactCheck;
 import dev.catamaran.tool.upgrade.plan.Baseline;
@@ -108,7 +109,10 @@ public record UpgradeCheck(Observer observer, Platform platform) {
         if (cluster.nodes().stream().anyMatch(node -> node.problems().isEmpty())) {
             result = result.withNotes(Holds.OF_DRIVER.describe(observer, inspector));
         }
-        if (!observer.file().way().hasOutage() || observer.file().packetFilter()) {
+        List<Finding> unprotected = missingFilters(observer.file(), inspector, accepted);
+        if (!unprotected.isEmpty()) {
+            result = result.and(CheckResult.of(unprotected));
+        } else if (!observer.file().way().hasOutage() || observer.file().packetFilter()) {
             result = result.withNotes(forCallers(inspector.traffic().describe()));
         }
         if (healthy && !observer.file().way().hasOutage() && !result.releases().isEmpty()) {
@@ -157,6 +161,18 @@ public record UpgradeCheck(Observer observer, Platform platform) {
         }
         SwapCheck swap = new SwapCheck(observer, limit, accepted);
         return result.and(swap.run(cluster, inventory.filter(read -> healthy), result));
+    }
+
+    /**
+     * A cluster's servers are restarted without a packet filter only if the operator has said so.
+     */
+    static List<Finding> missingFilters(
+            UpgradeFile file, PlatformInspector platform, Set<String> accepted)
+            throws InterruptedException {
+        boolean isTurnedOff = file.deployment().isPresent() && !file.packetFilter();
+        return file.way().hasOutage() || isTurnedOff || accepted.contains(TrafficControl.NO_FILTER)
+                ? List.of()
+                : platform.traffic().obstacles();
     }
 
     private CheckResult nodes(ClusterState cluster, int instances, StoreCheck store)

@@ -129,7 +129,9 @@ public final class UpgradeFileReader {
                 deployment.map(one -> one.withPlugins(plugins)),
                 way,
                 via(keys.get("via"), deployment),
-                filterSwitch(keys.get("packet-filter"), deployment),
+                keys.containsKey("packet-filter")
+                        ? filterSwitch(keys.get("packet-filter"), deployment)
+                        : deployment.isPresent(),
                 filterSwitch(keys.get("delay-writes"), deployment),
                 then,
                 rateLimit(keys.get("rate-limit")),

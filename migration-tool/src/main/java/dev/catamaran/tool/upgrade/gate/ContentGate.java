@@ -143,6 +143,28 @@ public record ContentGate(Observer observer, RunningJob job, Step step, Set<Stri
         recordDifferences(node, tryToRead(node, save).stream().map(prefix::concat).toList());
     }
 
+    /**
+     * Dates the saved content by the history of a server that has started on a copy of the data.
+     * Each server on Derby numbers its own history.
+     */
+    public void adoptHistoryOf(String node)
+            throws IOException, StepFailedException, InterruptedException {
+        Optional<Content> saved = job.store().read(Saved.CONTENT);
+        long id =
+                saved.isEmpty()
+                        ? 0
+                        : observer.retry(
+                                "the config history of " + node,
+                                READ_LIMIT,
+                                () -> client().historyId(node));
+        if (id > 0) {
+            job.store()
+                    .save(
+                            Saved.CONTENT,
+                            new Content(saved.get().items(), saved.get().unavailable(), id));
+        }
+    }
+
     private List<String> tryToRead(String node, Observer.Action reading)
             throws StepFailedException, InterruptedException {
         return observer.poll("the content of " + node, READ_LIMIT, reading.asCheck());

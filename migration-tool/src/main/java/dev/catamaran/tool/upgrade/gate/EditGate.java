@@ -1,5 +1,7 @@
 package dev.catamaran.tool.upgrade.gate;
 
+import dev.catamaran.registry.records.InstanceKey;
+import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.tool.upgrade.Observer;
 import dev.catamaran.tool.upgrade.RunningJob;
 import dev.catamaran.tool.upgrade.Saved;
@@ -14,7 +16,9 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * Compares and restores the weights, offline flags and service settings that operators have set.
@@ -57,18 +61,28 @@ public record EditGate(Observer observer, RunningJob job, Set<String> accepted) 
             saveEdits(Edits.of(now));
         }
         if (lost.isEmpty()) {
-            return before.equals(Edits.NONE)
-                    ? ""
-                    : "; the weights and offline flags of %s and the settings of %s were compared"
-                            .formatted(
-                                    count(before.instances().size(), "instance"),
-                                    count(before.services().size(), "service"));
+            return summary(before);
         }
         return "; " + Baseline.some(Set.copyOf(lost));
     }
 
+    private static String summary(Edits compared) {
+        String health =
+                compared.health().isEmpty()
+                        ? ""
+                        : "; the health flags of %s were compared"
+                                .formatted(count(compared.health().size(), "unchecked instance"));
+        return compared.instances().isEmpty() && compared.services().isEmpty()
+                ? health
+                : health
+                        + "; the weights and offline flags of %s and the settings of %s were compared"
+                                .formatted(
+                                        count(compared.instances().size(), "instance"),
+                                        count(compared.services().size(), "service"));
+    }
+
     private static String lossMessage(List<String> lost) {
-        return "weights, offline flags or service settings have returned to their defaults:\n  %s\nTo restore these values and continue, repeat the command with --restore-edits. If your operators or applications changed them, add --accept %s instead"
+        return "weights, offline flags or service settings have returned to their defaults, or the health of unchecked instances has changed:\n  %s\nTo restore these values and continue, repeat the command with --restore-edits. If your operators or applications changed them, add --accept %s instead"
                 .formatted(String.join("\n  ", lost), Edits.CHANGED);
     }
 
@@ -94,6 +108,7 @@ public record EditGate(Observer observer, RunningJob job, Set<String> accepted) 
                         if (services.size() > 0) {
                             job.cluster().swaps().write(node, services);
                         }
+                        job.cluster().restarts().setHealth(node, reported.healthToRestoreAt(now));
                         return reported.lostIn(List.of(now));
                     });
             saveEdits(saved.withLossReported(List.of()));
@@ -135,6 +150,44 @@ public record EditGate(Observer observer, RunningJob job, Set<String> accepted) 
                     waiting.removeAll(Edits.of(List.of(now)).instances().keySet());
                     return List.copyOf(waiting);
                 });
+    }
+
+    /** Saves the health from the last reading before a stop of all servers. */
+    public void saveHealth(Inventory last) throws IOException {
+        saveEdits(job.store().baseline().edits().withHealthAt(last));
+    }
+
+    /**
+     * Sets the saved health again after a stop of all servers. Before 3.3, a starting Nacos probes
+     * instances by TCP until it has read that their checker is NONE, and Nacos 1.x keeps a change
+     * of health only in memory.
+     */
+    public void restoreHealth() throws IOException, StepFailedException, InterruptedException {
+        Edits saved = job.store().baseline().edits();
+        Set<InstanceKey> restored = new HashSet<>();
+        Observer.Check same =
+                () -> {
+                    Map<InstanceKey, InstanceRecord> changed = new TreeMap<>();
+                    for (Inventory node :
+                            observer.cluster()
+                                    .inventories(observer.addresses(), saved.servicesWithHealth())
+                                    .values()) {
+                        saved.healthToRestoreAt(node).forEach(one -> changed.put(one.key(), one));
+                    }
+                    job.cluster()
+                            .restarts()
+                            .setHealth(observer.addresses().get(0), List.copyOf(changed.values()));
+                    restored.addAll(changed.keySet());
+                    return changed.keySet().stream()
+                            .map(key -> key + " has another health")
+                            .toList();
+                };
+        if (!saved.health().isEmpty()) {
+            observer.await("the unchecked instances to have their health again", same);
+        }
+        if (!restored.isEmpty()) {
+            observer.say("restored the health of " + count(restored.size(), "unchecked instance"));
+        }
     }
 
     private static String count(int number, String noun) {

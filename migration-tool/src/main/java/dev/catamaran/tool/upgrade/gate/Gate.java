@@ -10,6 +10,7 @@ import dev.catamaran.tool.upgrade.plan.Baseline;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
 import dev.catamaran.tool.upgrade.plan.Departures;
 import dev.catamaran.tool.upgrade.plan.Inventory;
+import dev.catamaran.tool.upgrade.plan.Software;
 import dev.catamaran.tool.upgrade.plan.Step;
 import dev.catamaran.tool.upgrade.watch.Event;
 import java.io.IOException;
@@ -94,6 +95,12 @@ public final class Gate {
             throws StepFailedException, InterruptedException {
         Duration settle = observer.file().times().settle();
         observer.say("every node is ready; settling for " + settle.toSeconds() + " s");
+        stayReady(step, readySinceMs, settle);
+    }
+
+    /** Waits until every node has been ready for this long. */
+    public void stayReady(Step step, long readySinceMs, Duration settle)
+            throws StepFailedException, InterruptedException {
         AtomicLong sinceMs = new AtomicLong(readySinceMs);
         observer.await(
                 "every node to stay ready",
@@ -133,15 +140,14 @@ public final class Gate {
     }
 
     /** The same for a rollback, which must not wait for a node: without any, the last one stays. */
-    public void takeBaselineFromAnyNode() throws IOException {
+    public void takeBaselineFromAnyNode()
+            throws IOException, StepFailedException, InterruptedException {
         if (!job.has(Mark.BASELINE)) {
             List<Inventory> read = new ArrayList<>();
-            for (String address : observer.addresses()) {
-                try {
-                    read.add(observer.cluster().inventory(address));
-                } catch (IOException down) {
-                    observer.say(String.valueOf(down.getMessage()));
-                }
+            for (String address : observer.state().where(node -> !node.runs(Software.NONE))) {
+                Observer.Action reading = () -> read.add(observer.cluster().inventory(address));
+                observer.poll("the records of " + address, Duration.ZERO, reading.asCheck())
+                        .forEach(observer::say);
             }
             keep(read.isEmpty() ? job.store().baseline() : Baseline.of(read));
         }

@@ -44,6 +44,7 @@ public final class Watcher {
     private final ClientBarrier barrier;
     private final ImpactMeter meter;
     private final EditMonitor edits;
+    private final StaleInstanceRemoval staleInstances;
 
     private volatile Step step = Step.of(Step.Kind.PREFLIGHT);
     private volatile Expectation expected = Expectation.CALM;
@@ -66,6 +67,7 @@ public final class Watcher {
         this.barrier = barrier;
         this.meter = new ImpactMeter(timeline);
         this.edits = new EditMonitor(timeline);
+        this.staleInstances = new StaleInstanceRemoval(timeline, cluster.restarts());
     }
 
     public StepAlarm alarm() {
@@ -156,6 +158,9 @@ public final class Watcher {
                 reading = reading.withoutFailedNamingWrites();
             }
             judge(take(reading, closed, during), reading, during);
+            staleInstances.after(
+                    reading.without(closed),
+                    !replaced.isEmpty() && !observer.file().way().hasOutage());
             listener.accept(reading);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -3,10 +3,10 @@ package dev.catamaran.tool.upgrade.hosts;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.catamaran.tool.upgrade.file.Hosts;
-import dev.catamaran.tool.upgrade.platform.Resources;
 import dev.catamaran.tool.upgrade.process.CommandProcess.Input;
 import dev.catamaran.tool.upgrade.process.CommandProcess.Output;
 import dev.catamaran.tool.upgrade.process.ProgramRunner;
+import dev.catamaran.tool.upgrade.process.Resources;
 import dev.catamaran.tool.upgrade.process.Ssh;
 import dev.catamaran.tool.upgrade.traffic.Bash;
 import dev.catamaran.tool.upgrade.traffic.ScriptedSettings;

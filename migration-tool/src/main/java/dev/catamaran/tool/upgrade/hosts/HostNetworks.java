@@ -43,6 +43,23 @@ final class HostNetworks implements PacketFilter.Nodes {
                 input -> ssh.input(destination, input));
     }
 
+    @Override
+    public String remedy(String address) {
+        return "install nftables or iptables, and let the driver's user run nft by adding this line with visudo: %s ALL=(root) NOPASSWD: /usr/sbin/nft"
+                .formatted(userAt(address));
+    }
+
+    private String userAt(String address) {
+        try {
+            return Facts.parse(shell(address).run("echo \"user=$(id -un)\"")).text("user");
+        } catch (IOException unknown) {
+            return "USER";
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return "USER";
+        }
+    }
+
     /** A host with several addresses may call from another one than it is listed by. */
     @Override
     public Set<String> peers() throws IOException, InterruptedException {

@@ -3,7 +3,7 @@ package dev.catamaran.tool.upgrade.kubernetes;
 import static dev.catamaran.tool.upgrade.kubernetes.PodTemplates.mount;
 
 import dev.catamaran.tool.job.Journal;
-import dev.catamaran.tool.upgrade.platform.Resources;
+import dev.catamaran.tool.upgrade.process.Resources;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.catamaran.tool.live.nacos.ServerApi;
 import dev.catamaran.tool.upgrade.file.Kubernetes;
 import dev.catamaran.tool.upgrade.file.YamlText;
-import dev.catamaran.tool.upgrade.platform.Resources;
+import dev.catamaran.tool.upgrade.process.Resources;
 import dev.catamaran.tool.upgrade.settings.StoredVariables;
 import java.io.IOException;
 import java.util.ArrayList;

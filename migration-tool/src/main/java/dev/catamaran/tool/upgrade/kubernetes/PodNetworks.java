@@ -51,7 +51,20 @@ final class PodNetworks implements PacketFilter.Nodes {
     private final UpgradeFile file;
     private final Kubernetes target;
     private boolean tried;
-    private Optional<String> obstacle = Optional.empty();
+    private Optional<Obstacle> obstacle = Optional.empty();
+
+    /** Why the pods can have no packet filter, and what the operator can do about it. */
+    record Obstacle(String reason, String remedy) {
+
+        /** Clients that call a Service with a cluster IP are kept away by its selector. */
+        static final String USE_SERVICE =
+                "point all applications at a Service with a cluster IP, from which the driver takes"
+                        + " each pod before it stops";
+
+        static Optional<Obstacle> of(String reason, String remedy) {
+            return Optional.of(new Obstacle(reason, remedy));
+        }
+    }
 
     PodNetworks(ServiceEndpoints.Api api, PlatformContext context) {
         this.api = api;
@@ -61,9 +74,9 @@ final class PodNetworks implements PacketFilter.Nodes {
     }
 
     /** Why the pods can have no packet filter. It is found out once, and changes no pod. */
-    synchronized Optional<String> obstacle() throws IOException, InterruptedException {
+    synchronized Optional<Obstacle> obstacle() throws IOException, InterruptedException {
         if (!file.packetFilter()) {
-            return Optional.of("the upgrade file lacks packet-filter: true");
+            return Obstacle.of("the upgrade file has packet-filter: false", "remove that key");
         }
         for (String address : file.addresses()) {
             Optional<Pod> pod = tried ? Optional.empty() : runningPod(address);
@@ -75,29 +88,59 @@ final class PodNetworks implements PacketFilter.Nodes {
         return obstacle;
     }
 
-    private Optional<String> findObstacle(Pod pod, int port)
+    private Optional<Obstacle> findObstacle(Pod pod, int port)
             throws IOException, InterruptedException {
         if (pod.json().at("/spec/hostNetwork").asBoolean(false)) {
-            return Optional.of("they use the network of their node");
+            return Obstacle.of("they use the network of their node", Obstacle.USE_SERVICE);
         }
         try {
             api.get().addEphemeralContainer(pod, container(pod), true);
         } catch (IOException refused) {
-            return Optional.of(
-                    "an ephemeral container with NET_ADMIN is not allowed (%s). That needs Kubernetes 1.23, your right to patch pods/ephemeralcontainers, and a namespace whose policies admit it"
-                            .formatted(refused.getMessage()));
+            String answer = String.valueOf(refused.getMessage());
+            return answer.contains("cannot patch")
+                    ? Obstacle.of(
+                            "the driver may not add ephemeral containers, which the role admin does"
+                                    + " not allow either",
+                            grant())
+                    : Obstacle.of(
+                            "an ephemeral container with NET_ADMIN is refused (%s)"
+                                    .formatted(answer),
+                            "use Kubernetes 1.23 or later, and let the namespace's policies admit such a container during the job. For Pod Security Admission: kubectl label --overwrite namespace %s pod-security.kubernetes.io/enforce=privileged"
+                                    .formatted(target.namespace()));
         }
         // the driver's own pod has the same image
         List<String> findProgram = List.of("sh", "-c", "PATH=$PATH:/usr/sbin command -v nft");
         if (context.programs().ask(findProgram, CommandProcess.Input.NONE).exitCode() != 0) {
-            return Optional.of(
-                    "the image %s lacks the program nft. Build it again".formatted(target.image()));
+            return Obstacle.of(
+                    "the image %s lacks the program nft".formatted(target.image()),
+                    "build that image again");
         }
         return isBehindProxy(pod, port)
-                ? Optional.of(
+                ? Obstacle.of(
                         "a proxy, such as the sidecar of a service mesh, hides the addresses of"
-                                + " their callers")
+                                + " their callers",
+                        Obstacle.USE_SERVICE)
                 : Optional.empty();
+    }
+
+    /**
+     * The commands that give the driver's service account the right, for the servers' pods alone.
+     */
+    private String grant() {
+        String account = new ObjectNames(target.workload()).upgrade();
+        String pods =
+                target.isDeployment()
+                        ? ""
+                        : file.addresses().stream()
+                                .map(address -> " --resource-name=" + Kubernetes.pod(address))
+                                .collect(Collectors.joining());
+        return "have a cluster administrator run: kubectl -n %1$s create role %2$s-filter --verb=patch --resource=pods/ephemeralcontainers%3$s && kubectl -n %1$s create rolebinding %2$s-filter --role=%2$s-filter --serviceaccount=%1$s:%2$s"
+                .formatted(target.namespace(), account, pods);
+    }
+
+    @Override
+    public String remedy(String address) {
+        return Obstacle.USE_SERVICE;
     }
 
     private boolean isBehindProxy(Pod pod, int port) throws IOException, InterruptedException {

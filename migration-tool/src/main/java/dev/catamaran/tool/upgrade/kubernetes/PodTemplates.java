@@ -11,7 +11,7 @@ import dev.catamaran.tool.upgrade.container.ContainerSettings;
 import dev.catamaran.tool.upgrade.container.HealthCommand;
 import dev.catamaran.tool.upgrade.container.MountPoints;
 import dev.catamaran.tool.upgrade.file.Kubernetes;
-import dev.catamaran.tool.upgrade.platform.Resources;
+import dev.catamaran.tool.upgrade.process.Resources;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -3,7 +3,9 @@ package dev.catamaran.tool.upgrade.kubernetes;
 import dev.catamaran.tool.upgrade.Ticker;
 import dev.catamaran.tool.upgrade.TrafficControl;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
+import dev.catamaran.tool.upgrade.kubernetes.PodNetworks.Obstacle;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
+import dev.catamaran.tool.upgrade.plan.Finding;
 import dev.catamaran.tool.upgrade.platform.PlatformContext;
 import dev.catamaran.tool.upgrade.traffic.PacketFilter;
 import java.io.IOException;
@@ -118,9 +120,31 @@ final class PodTraffic implements TrafficControl {
     }
 
     @Override
-    public boolean sendLater(String address, String request)
-            throws IOException, InterruptedException {
-        return filter.sendLater(address, request);
+    public boolean sendLater(String address, Timer timer) throws IOException, InterruptedException {
+        return filter.sendLater(address, timer);
+    }
+
+    @Override
+    public boolean filters(String address) {
+        return works && filter.filters(address);
+    }
+
+    @Override
+    public List<Finding> obstacles() throws InterruptedException {
+        Optional<Obstacle> obstacle;
+        try {
+            obstacle = trial.failure();
+        } catch (IOException e) {
+            obstacle = FilterTrial.untried(e);
+        }
+        return obstacle.stream()
+                .map(
+                        one ->
+                                TrafficControl.noFilter(
+                                        "",
+                                        "the pods get no packet filter, because " + one.reason(),
+                                        one.remedy()))
+                .toList();
     }
 
     @Override
@@ -134,13 +158,13 @@ final class PodTraffic implements TrafficControl {
                                 + "the Services %s also select the label %s, which only the other pods have."
                                         .formatted(names, ServiceEndpoints.LABEL));
             }
-            Optional<String> obstacle = trial.failure();
+            Optional<Obstacle> obstacle = trial.failure();
             if (obstacle.isPresent()) {
                 notes.add(
                         CheckResult.CALLERS
                                 + "The pods get no packet filter, because %s. %s"
                                         .formatted(
-                                                obstacle.get(),
+                                                obstacle.get().reason(),
                                                 file.way().hasOutage()
                                                         ? WITHOUT_FILTER_ALONE
                                                         : WITHOUT_FILTER));
@@ -171,7 +195,7 @@ final class PodTraffic implements TrafficControl {
         private final PacketFilter filter;
         private final Ticker ticker;
         private boolean tried;
-        private Optional<String> failure = Optional.empty();
+        private Optional<Obstacle> failure = Optional.empty();
 
         FilterTrial(
                 List<String> addresses, PodNetworks networks, PacketFilter filter, Ticker ticker) {
@@ -182,7 +206,7 @@ final class PodTraffic implements TrafficControl {
         }
 
         /** Why the pods must go without the filter. It is found out once. */
-        synchronized Optional<String> failure() throws IOException, InterruptedException {
+        synchronized Optional<Obstacle> failure() throws IOException, InterruptedException {
             if (networks.obstacle().isPresent()) {
                 return networks.obstacle();
             }
@@ -190,14 +214,19 @@ final class PodTraffic implements TrafficControl {
                 try {
                     failure = run();
                 } catch (IOException e) {
-                    failure = Optional.of("it cannot be tried (%s)".formatted(e.getMessage()));
+                    failure = untried(e);
                 }
                 tried = true;
             }
             return failure;
         }
 
-        private Optional<String> run() throws IOException, InterruptedException {
+        static Optional<Obstacle> untried(IOException cause) {
+            return Obstacle.of(
+                    "it cannot be tried (%s)".formatted(cause.getMessage()), "remove that cause");
+        }
+
+        private Optional<Obstacle> run() throws IOException, InterruptedException {
             Map<String, Duration> waits = new TreeMap<>();
             try {
                 for (String address : addresses) {
@@ -205,8 +234,10 @@ final class PodTraffic implements TrafficControl {
                     if (pod.isPresent()) {
                         Duration wait = timeToNextProbe(pod.get(), networks.filteredPorts(address));
                         if (!filter.countProbes(address, wait.plusMinutes(1))) {
-                            return Optional.of(
-                                    "the kernel of %s has no nftables".formatted(pod.get().node()));
+                            return Obstacle.of(
+                                    "the kernel of %s has no nftables".formatted(pod.get().node()),
+                                    "load the module nf_tables on every node, or "
+                                            + Obstacle.USE_SERVICE);
                         }
                         waits.put(address, wait);
                     }
@@ -215,10 +246,11 @@ final class PodTraffic implements TrafficControl {
                 for (Map.Entry<String, Duration> wait : waits.entrySet()) {
                     while (!wait.getValue().isZero() && !filter.hasCountedProbe(wait.getKey())) {
                         if (ticker.nowMs() - beganMs > wait.getValue().toMillis()) {
-                            return Optional.of(
+                            return Obstacle.of(
                                     "the kubelet's probes come neither from the node's address nor"
-                                            + " from the pod's gateway, so the filter would refuse"
-                                            + " them");
+                                            + " from the pod's gateway, and the filter would refuse"
+                                            + " them",
+                                    Obstacle.USE_SERVICE);
                         }
                         ticker.pause(POLL);
                     }

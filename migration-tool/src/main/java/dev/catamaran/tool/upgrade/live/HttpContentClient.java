@@ -14,6 +14,7 @@ import dev.catamaran.tool.upgrade.ContentClient;
 import dev.catamaran.tool.upgrade.plan.Content;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -27,6 +28,9 @@ import java.util.function.Predicate;
 record HttpContentClient(Function<String, NodeReader> nodes) implements ContentClient {
     /** Well below the 20 connections of a server's database pool. */
     private static final int PARALLEL = 4;
+
+    /** A sample has twice as many configs, which a server answers within a second or two. */
+    private static final int OLDEST_SAMPLED = 250;
 
     private static final ConfigKey CANARY = CanaryCalls.configKey(Canary.FIRST_CONFIG);
 
@@ -71,6 +75,64 @@ record HttpContentClient(Function<String, NodeReader> nodes) implements ContentC
                             () -> unavailable.add(type));
         }
         return new Content(items, unavailable, historyId);
+    }
+
+    /** A server that erases its config files while it writes them loses the oldest configs. */
+    @Override
+    public List<StoredConfig> sample(String address) throws IOException {
+        List<StoredConfig> sample = new ArrayList<>();
+        long count = 0;
+        for (ConfigPages pages = configs(address).pagesOfAllNamespaces(); pages.hasNext(); ) {
+            for (ConfigPages.Row row : pages.next()) {
+                long distance = Math.max(1, (pages.total() - 1) / OLDEST_SAMPLED);
+                // clients of 2.x that ask for the namespace public get the default one
+                boolean isReadable =
+                        !row.shadow()
+                                && !row.key().namespace().equals(ConfigKey.PUBLIC)
+                                && !row.key().group().equals(Canary.GROUP);
+                if (isReadable && (count++ < OLDEST_SAMPLED || count % distance == 0)) {
+                    sample.add(new StoredConfig(row.key(), row.md5()));
+                }
+            }
+        }
+        return sample;
+    }
+
+    @Override
+    public List<StoredConfig> unserved(String address, List<StoredConfig> configs)
+            throws IOException {
+        ConfigClient client = configs(address);
+        return Parallel.map(
+                        configs,
+                        PARALLEL,
+                        one -> isServed(client, one) ? List.<StoredConfig>of() : List.of(one))
+                .stream()
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    private static boolean isServed(ConfigClient client, StoredConfig config) throws IOException {
+        try {
+            Optional<String> served = client.readAsClient(config.key());
+            if (served.isPresent()
+                    && ContentKey.comparableMd5(config.key(), Release.md5Of(served.get()))
+                            .equals(ContentKey.comparableMd5(config.key(), config.md5()))) {
+                return true;
+            }
+            // it may have been changed or deleted since, or the driver's address may be in its beta
+            Optional<String> stored = client.read(config.key()).map(Release::content);
+            return stored.isEmpty()
+                    || stored.equals(served)
+                    || (served.isPresent()
+                            && client.readBeta(config.key()).map(Release::content).equals(served));
+        } catch (ConfigClient.IllegalKeyException e) {
+            return false;
+        }
+    }
+
+    @Override
+    public long historyId(String address) throws IOException {
+        return Math.max(0, lastHistoryId(configs(address)));
     }
 
     /** Every gate publishes the canary, so its history tells the time without any clock. */

@@ -1,5 +1,7 @@
 package dev.catamaran.tool.upgrade.live;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.catamaran.registry.records.InstanceKey;
 import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.registry.records.ServiceKey;
@@ -26,11 +28,20 @@ import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.model.config.ConfigKey;
 import dev.catamaran.tool.upgrade.Canary;
 import dev.catamaran.tool.upgrade.RestartClient;
+import dev.catamaran.tool.upgrade.TrafficControl;
+import dev.catamaran.tool.upgrade.TrafficControl.Timer;
 import dev.catamaran.tool.upgrade.plan.ClientMove;
+import dev.catamaran.tool.upgrade.process.CommandProcess;
+import dev.catamaran.tool.upgrade.traffic.Bash;
+import dev.catamaran.tool.upgrade.traffic.RequestTimer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -51,6 +62,9 @@ record HttpRestartClient(
     private static final int PARALLEL_MOVES = 48;
 
     private static final int CONNECT_TIMEOUT_MS = 3_000;
+
+    /** Long enough for a starting server to get its heartbeats, and well within five minutes. */
+    private static final Duration LONGEST_PAUSE = Duration.ofMinutes(4);
 
     private LiveServer server(String address) {
         return nodes.apply(address).server();
@@ -191,8 +205,41 @@ record HttpRestartClient(
     }
 
     @Override
-    public String requestToResumePushes(String address) throws IOException {
-        return onTheWire(address, api(address).pushSwitch(true));
+    public Timer timerToResumePushes(String address) throws IOException {
+        return new Timer(
+                Timer.PUSHES,
+                TrafficControl.TIMEOUT,
+                List.of(onTheWire(address, api(address).pushSwitch(true))));
+    }
+
+    @Override
+    public Timer timerToResumeChecks(String address, boolean stored) throws IOException {
+        // this also renews the token, which must outlast the timer
+        Duration lifetime =
+                credentials.isNone()
+                        ? ChronoUnit.DAYS.getDuration()
+                        : server(address).tokenLifetime();
+        List<String> requests = new ArrayList<>();
+        for (ServerCall call : api(address).checkResumptions(stored)) {
+            requests.add(onTheWire(address, call));
+        }
+        return new Timer(
+                Timer.CHECKS,
+                Collections.min(List.of(LONGEST_PAUSE, lifetime.multipliedBy(2).dividedBy(3))),
+                requests);
+    }
+
+    @Override
+    public boolean sendLaterFromHere(String address, Timer timer)
+            throws IOException, InterruptedException {
+        Bash local =
+                script ->
+                        CommandProcess.capture(
+                                        new ProcessBuilder("bash", "-s"),
+                                        out -> out.write(script.getBytes(UTF_8)),
+                                        TrafficControl.TIMEOUT)
+                                .outOrFail("");
+        return new RequestTimer(local, address).set(timer);
     }
 
     private String onTheWire(String address, ServerCall call) throws IOException {
@@ -255,6 +302,48 @@ record HttpRestartClient(
     }
 
     @Override
+    public void setHealth(String address, List<InstanceRecord> instances) throws IOException {
+        InstanceWriter writer = InstanceWriter.asAdmin(nodes.apply(address));
+        Parallel.map(
+                instances,
+                PARALLEL,
+                instance -> {
+                    writer.write(Instances::healthUpdate, instance);
+                    return instance;
+                });
+    }
+
+    @Override
+    public boolean removeIfSilent(String address, String instance, Duration silence)
+            throws IOException {
+        InstanceKey key = LivenessReader.parse(instance).orElse(null);
+        if (key == null || !nodes.apply(address).read().runsNacos2OrLater()) {
+            return false;
+        }
+        NodeReader owner =
+                nodes.apply(new NamingClients(server(address)::once, kind(address)).ownerOf(key));
+        if (!owner.read().runsNacos2OrLater()
+                || !new NamingClients(owner.server()::once, owner.kind()).isSilent(key, silence)) {
+            return false;
+        }
+        // an instance with a heartbeat interval of its own may not be due yet
+        Optional<InstanceRecord> listed =
+                new Instances(owner.server()::once, owner.kind())
+                        .list(key.service()).stream()
+                                .filter(one -> one.key().equals(key) && one.ephemeral())
+                                .filter(
+                                        one ->
+                                                !one.metadata()
+                                                        .containsKey(
+                                                                "preserved.heart.beat.interval"))
+                                .findFirst();
+        if (listed.isPresent()) {
+            InstanceWriter.asAdmin(owner).write(Instances::removal, listed.get());
+        }
+        return listed.isPresent();
+    }
+
+    @Override
     public void register(String address, List<InstanceRecord> instances) throws IOException {
         Instances calls = new Instances(server(address)::once, kind(address));
         // Nacos 1.x overwrites concurrent changes of one service
@@ -305,8 +394,11 @@ record HttpRestartClient(
     }
 
     @Override
-    public String requestToAcceptWrites(String address) throws IOException {
-        return onTheWire(address, writeLimit(address, false));
+    public Timer timerToAcceptWrites(String address) throws IOException {
+        return new Timer(
+                Timer.WRITES,
+                TrafficControl.TIMEOUT,
+                List.of(onTheWire(address, writeLimit(address, false))));
     }
 
     private boolean refusesWrites(String address) throws IOException {

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -47,15 +48,25 @@ record LivenessReader(Function<String, NodeReader> nodes, Map<String, Set<String
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
+    /** Empty if the text is no key. */
+    static Optional<InstanceKey> parse(String instance) {
+        Matcher parts = KEY.matcher(instance);
+        return parts.matches()
+                ? Optional.of(
+                        new InstanceKey(
+                                ServiceKey.parse(parts.group(1)),
+                                parts.group(2),
+                                Integer.parseInt(parts.group(3)),
+                                parts.group(4)))
+                : Optional.empty();
+    }
+
     private Liveness of(String instance, List<String> nacos, Map<String, String> serverOfConnection)
             throws IOException {
-        Matcher parts = KEY.matcher(instance);
-        if (nacos.isEmpty() || !parts.matches()) {
+        InstanceKey key = parse(instance).orElse(null);
+        if (nacos.isEmpty() || key == null) {
             return Liveness.ASSUMED;
         }
-        ServiceKey service = ServiceKey.parse(parts.group(1));
-        int port = Integer.parseInt(parts.group(3));
-        InstanceKey key = new InstanceKey(service, parts.group(2), port, parts.group(4));
         List<String> connections = new ArrayList<>();
         for (String node : lists.keySet()) {
             if (!isListed(instance, node) && isOffline(key, node)) {

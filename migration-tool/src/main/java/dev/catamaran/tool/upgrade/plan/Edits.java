@@ -6,6 +6,7 @@ import dev.catamaran.registry.records.Selector;
 import dev.catamaran.registry.records.ServiceEntry;
 import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.registry.records.ServiceRecord;
+import dev.catamaran.tool.live.VisibleRecords;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,22 +25,28 @@ import org.jspecify.annotations.Nullable;
  * @param instances by the text of their keys
  * @param services those with a protect threshold, metadata or a selector
  * @param settings the values of those services
+ * @param health that of each persistent instance whose cluster has no health checker
  * @param reported the instances and services that a stop has named as lost
  */
 public record Edits(
         Map<String, Edits.Routing> instances,
         Set<String> services,
         Map<String, Edits.ServiceSettings> settings,
+        Map<String, Boolean> health,
         Set<String> reported) {
 
-    public static final Edits NONE = new Edits(Map.of(), Set.of(), Map.of(), Set.of());
+    public static final Edits NONE = new Edits(Map.of(), Set.of(), Map.of(), Map.of(), Set.of());
 
     /** The key by which the operator accepts that edits return to their defaults. */
     public static final String CHANGED = "edits-changed";
 
-    /** Jobs of earlier versions lack the last two. */
+    /** Begins an entry of {@link #reported} that stands for an instance's health. */
+    private static final String HEALTH_OF = "health of ";
+
+    /** Jobs of earlier versions lack the last three. */
     public Edits {
         settings = Objects.requireNonNullElse(settings, Map.of());
+        health = Objects.requireNonNullElse(health, Map.of());
         reported = Objects.requireNonNullElse(reported, Set.of());
     }
 
@@ -98,7 +106,43 @@ public record Edits(
                     .filter(Edits::hasSettings)
                     .forEach(one -> services.put(one.key().text(), ServiceSettings.of(one)));
         }
-        return new Edits(instances, services.keySet(), services, Set.of());
+        return new Edits(instances, services.keySet(), services, healthAt(nodes), Set.of());
+    }
+
+    private static Map<String, Boolean> healthAt(Collection<Inventory> nodes) {
+        Map<String, Boolean> health = new TreeMap<>();
+        for (Inventory node : nodes) {
+            for (ServiceEntry entry : node.records().entries().values()) {
+                entry.instances().values().stream()
+                        .filter(one -> VisibleRecords.hasManualHealth(entry, one.key()))
+                        .forEach(one -> health.put(one.key().toString(), one.healthy()));
+            }
+        }
+        return health;
+    }
+
+    /** These edits with the health of a later reading. */
+    public Edits withHealthAt(Inventory node) {
+        return new Edits(instances, services, settings, healthAt(List.of(node)), reported);
+    }
+
+    /** The services whose instances have a saved health. */
+    public Set<ServiceKey> servicesWithHealth() {
+        return health.keySet().stream().map(Inventory::serviceOf).collect(Collectors.toSet());
+    }
+
+    /** The instances whose health is no longer the saved one, each with the saved health. */
+    public List<InstanceRecord> healthToRestoreAt(Inventory node) {
+        return node.instances()
+                .filter(this::hasOtherHealth)
+                .map(one -> one.withHealthy(!one.healthy()))
+                .toList();
+    }
+
+    private boolean hasOtherHealth(InstanceRecord instance) {
+        return !instance.ephemeral()
+                && health.getOrDefault(instance.key().toString(), instance.healthy())
+                        != instance.healthy();
     }
 
     static boolean hasSettings(ServiceRecord service) {
@@ -117,16 +161,18 @@ public record Edits(
 
     /** These edits, with those marked as reported that the nodes have lost. */
     public Edits withLossReported(Collection<Inventory> nodes) {
-        return new Edits(instances, services, settings, losses(nodes).keySet());
+        return new Edits(instances, services, settings, health, losses(nodes).keySet());
     }
 
     /** The reported edits whose values are known. */
     public Edits onlyReported() {
         Map<String, Routing> ofInstances = new TreeMap<>(instances);
         Map<String, ServiceSettings> ofServices = new TreeMap<>(settings);
+        Map<String, Boolean> ofHealth = new TreeMap<>(health);
+        ofHealth.keySet().removeIf(key -> !reported.contains(HEALTH_OF + key));
         ofInstances.keySet().retainAll(reported);
         ofServices.keySet().retainAll(reported);
-        return new Edits(ofInstances, ofServices.keySet(), ofServices, reported);
+        return new Edits(ofInstances, ofServices.keySet(), ofServices, ofHealth, reported);
     }
 
     private Map<String, String> losses(Collection<Inventory> nodes) {
@@ -137,6 +183,13 @@ public record Edits(
             if (instances.containsKey(key) && !now.instances.containsKey(key)) {
                 Routing before = instances.get(key);
                 lost.put(key, "%s was %s, and is now %s".formatted(key, before, Routing.DEFAULT));
+            }
+            if (hasOtherHealth(instance)) {
+                String change =
+                        instance.healthy()
+                                ? " was unhealthy, and is now healthy"
+                                : " was healthy, and is now unhealthy";
+                lost.put(HEALTH_OF + key, key + change);
             }
             String service = instance.service().text();
             if (services.contains(service) && !now.services.contains(service)) {

@@ -99,7 +99,11 @@ final class RunSummary {
                             : "");
         }
         return longest.isEmpty()
-                ? job.has(Mark.STOPPED_AT) ? "no server has served since the planned stop" : "none"
+                ? job.has(Mark.STOPPED_AT)
+                                && job.marks().keySet().stream()
+                                        .anyMatch(key -> key.startsWith("stop-"))
+                        ? "no server has served since the planned stop"
+                        : "none"
                 : longest.entrySet().stream()
                         .map(gap -> gap.getKey() + " " + gap.getValue() + " s")
                         .collect(Collectors.joining("; ", "none. At worst, ", ""));

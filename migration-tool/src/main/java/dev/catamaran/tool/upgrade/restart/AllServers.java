@@ -32,8 +32,7 @@ final class AllServers {
                     restart -> {
                         restart.pauseUntil(restart.nowMs() + LAST_WRITES_MS);
                         if (!restart.job().usesMysql()) {
-                            // each server numbers its own history, which so cannot explain a later
-                            // change
+                            // later changes are dated by this reading's canary
                             restart.gate().content(restart.step()).saveLastServed(restart.node());
                             RaftSnapshots.takeAtEveryServer(restart.observer(), restart.job());
                         }
@@ -45,13 +44,24 @@ final class AllServers {
     static final Action START =
             Action.always("start-everywhere", AllServers::start).writing(Mark.ANSWERED);
 
+    /** From now on, some clients can write, so an undo would lose their writes. */
+    static final Action END_UNDO = Action.always("end-undo", AllServers::noteReachable);
+
     static final Action ADMIT =
             Action.always(
                     Restoration.ADMIT_CLIENTS.name(),
                     restart -> {
-                        noteReachable(restart);
                         for (String node : restart.observer().addresses()) {
                             restart.barrier().open(node);
+                        }
+                    });
+
+    static final Action ADOPT_HISTORY =
+            Action.always(
+                    "adopt-history",
+                    restart -> {
+                        if (!restart.job().usesExternalDatabase()) {
+                            restart.gate().content(restart.step()).adoptHistoryOf(restart.node());
                         }
                     });
 
@@ -60,17 +70,7 @@ final class AllServers {
      */
     static final Action AWAIT_CLIENTS =
             Action.always(
-                    "await-clients",
-                    restart -> {
-                        long endMs = restart.nowMs() + RECONNECT_MS;
-                        if (restart.facts().is(RestartFacts.Purpose.UPGRADE)
-                                && !restart.job().usesMysql()
-                                && restart.resumedAt() != Stage.STARTED) {
-                            // the gate must date changes by the history of the new servers
-                            restart.gate().content(restart.step()).saveLastServed(restart.node());
-                        }
-                        restart.pauseUntil(endMs);
-                    });
+                    "await-clients", restart -> restart.pauseUntil(restart.nowMs() + RECONNECT_MS));
 
     private AllServers() {}
 
@@ -116,8 +116,16 @@ final class AllServers {
     static void requireUnreached(RunContext context) throws IOException, StepFailedException {
         RunningJob job = context.job();
         Observer observer = context.observer();
-        List<String> answering = observer.state().where(ManagedServer.later(job.step()).runs());
-        if (job.has(Mark.REACHABLE) || !context.barrier().closedNodes().containsAll(answering)) {
+        ManagedServer target = ManagedServer.later(job.step());
+        List<String> answering = observer.state().where(target.runs());
+        // only the run that has started the target knows that its filter has never lapsed
+        boolean mayHaveRun =
+                !answering.isEmpty()
+                        || (hasBegun(job, observer, target.start())
+                                && !observer.addresses().stream()
+                                        .allMatch(node -> job.hasRun(target.stop(), node)));
+        if (job.has(Mark.REACHABLE)
+                || (mayHaveRun && !context.barrier().hasKeptClientsFrom(answering))) {
             job.set(Mark.REACHABLE);
             throw new StepFailedException.NoReturn(
                     "The step was not undone: clients could reach the new servers, which may have"
@@ -137,13 +145,24 @@ final class AllServers {
     private static void close(Restart restart)
             throws IOException, StepFailedException, InterruptedException {
         restart.watcher().expect(Expectation.OUTAGE);
+        if (restart.resumedAt() == Stage.STARTED
+                && restart.barrier().hasKeptClientsFrom(List.of())) {
+            // this run restarts a server, and its rules are still in force
+            return;
+        }
+        if (restart.resumedAt() == Stage.STARTED) {
+            noteReachable(restart);
+        }
         for (NodeState node : restart.facts().cluster().nodes()) {
-            if (restart.resumedAt() == Stage.STARTED
-                    && restart.facts().coming().runs().test(node)) {
-                // the rules of an earlier run have expired, and a second outage would help nobody
-                noteReachable(restart);
-            } else {
-                restart.barrier().restrict(node.address(), TrafficControl.Access.ONLY_PEERS);
+            // the rules of an earlier run have expired, and a second outage would help nobody
+            if (restart.resumedAt() != Stage.STARTED
+                    || !restart.facts().coming().runs().test(node)) {
+                restart.barrier()
+                        .restrict(
+                                node.address(),
+                                restart.facts().is(RestartFacts.Purpose.UNDO)
+                                        ? TrafficControl.Access.READ_ONLY
+                                        : TrafficControl.Access.ONLY_PEERS);
             }
         }
     }
@@ -174,7 +193,10 @@ final class AllServers {
         ManagedServer server = restart.facts().coming();
         // starting a running server changes nothing, and one may have ended since an earlier run
         for (String node : restart.facts().cluster().where(server.runs().negate())) {
-            job.forget(List.of(server.start()), node);
+            job.repeat(server.start(), node);
+        }
+        if (restart.resumedAt() != Stage.STARTED) {
+            restart.barrier().watchForLapses();
         }
         if (restart.facts().is(RestartFacts.Purpose.UPGRADE)) {
             job.set(Mark.ANSWERED);
@@ -214,6 +236,7 @@ final class AllServers {
                     renewMissingRules(restart, List.of(last));
                     // without its peers, the server answers but does not become ready
                     NodeState node = observer.cluster().node(last);
+                    noteIfOpen(restart, node);
                     return node.runs(server.software())
                             ? List.of()
                             : List.of(String.join("; ", node.problems()));
@@ -232,14 +255,21 @@ final class AllServers {
         renewMissingRules(restart, restart.observer().addresses());
         List<String> silent = new ArrayList<>();
         ClusterState cluster = restart.observer().state();
-        election.holdIfDue(cluster, server);
+        election.moveIfDue(cluster);
         for (NodeState node : cluster.nodes()) {
             if (!server.runs().test(node)) {
                 silent.add(node.address() + ": " + String.join("; ", node.problems()));
-            } else if (!restart.barrier().closedNodes().contains(node.address())) {
-                noteReachable(restart);
             }
+            noteIfOpen(restart, node);
         }
         return silent;
+    }
+
+    private static void noteIfOpen(Restart restart, NodeState node)
+            throws IOException, InterruptedException {
+        if (restart.facts().coming().runs().test(node)
+                && !restart.barrier().closedNodes().contains(node.address())) {
+            noteReachable(restart);
+        }
     }
 }

@@ -1,12 +1,17 @@
 package dev.catamaran.tool.upgrade.restart;
 
+import dev.catamaran.tool.release.NacosReleases;
+import dev.catamaran.tool.upgrade.Mark;
 import dev.catamaran.tool.upgrade.Observer;
 import dev.catamaran.tool.upgrade.PlatformInspector;
 import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.TrafficControl;
 import dev.catamaran.tool.upgrade.TrafficControl.Access;
+import dev.catamaran.tool.upgrade.plan.CheckText;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
+import dev.catamaran.tool.upgrade.plan.Finding;
 import dev.catamaran.tool.upgrade.plan.NodeState;
+import dev.catamaran.tool.upgrade.plan.Software;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,10 +21,22 @@ final class ClientAccess implements Hold {
 
     static final Hold HOLD = new ClientAccess();
 
-    static final Action CLOSE = Action.unlessStarted("close-to-clients", allow(Access.PEERS));
+    /** The check may lie days back. */
+    static final Action REQUIRE_FILTER =
+            Action.whileServing("require-filter", ClientAccess::requireFilter);
 
     /** A resumed run must not open a starting server to its peers, so it skips this one. */
-    static final Action CLOSE_BEFORE_STOP = Action.unlessStopped(CLOSE.name(), CLOSE.body());
+    static final Action CLOSE_BEFORE_STOP =
+            Action.unlessStopped("close-to-clients", ClientAccess::closeBeforeStop);
+
+    /** No write may follow the last reading, or reach a target that an undo would discard. */
+    static final Action REFUSE_WRITES =
+            Action.unlessStarted("refuse-writes", ClientAccess::refuseWrites);
+
+    /**
+     * Clients still cannot write, except those that share the address of the driver or a server.
+     */
+    static final Action ADMIT_DRIVER = Action.always("admit-driver", ClientAccess::admitDriver);
 
     /** A starting Nacos 1.4 would fail the writes that its peers forward. */
     static final Action CLOSE_HTTP = Action.unlessStarted("close-to-peers", allow(Access.DRIVER));
@@ -33,6 +50,63 @@ final class ClientAccess implements Hold {
 
     static final Action ADMIT =
             Action.always("admit-clients", restart -> restart.barrier().open(restart.node()));
+
+    private static void closeBeforeStop(Restart restart)
+            throws StepFailedException, InterruptedException {
+        if (!restart.barrier().restrict(restart.node(), Access.PEERS) && needsFilter(restart)) {
+            refuse(
+                    restart,
+                    List.of(
+                            TrafficControl.noFilter(
+                                    restart.node(),
+                                    "the packet filter does not work",
+                                    "remove the cause that the warning above names")));
+        }
+    }
+
+    private static void requireFilter(Restart restart)
+            throws StepFailedException, InterruptedException {
+        if (needsFilter(restart)) {
+            refuse(restart, restart.job().inspector().traffic().obstacles());
+        }
+    }
+
+    private static boolean needsFilter(Restart restart) {
+        return !restart.facts().goesBack()
+                && restart.facts().has(RestartFacts.Condition.PACKET_FILTER)
+                && !restart.gate().accepts(TrafficControl.NO_FILTER);
+    }
+
+    private static void refuse(Restart restart, List<Finding> obstacles)
+            throws StepFailedException {
+        if (!obstacles.isEmpty()) {
+            throw new StepFailedException.UndoWouldNotHelp(
+                    "%s was not stopped:\n%s"
+                            .formatted(
+                                    restart.node(),
+                                    String.join("\n", CheckText.findings(obstacles))));
+        }
+    }
+
+    private static void refuseWrites(Restart restart)
+            throws StepFailedException, InterruptedException {
+        for (NodeState node : restart.facts().cluster().nodes()) {
+            // the files of other releases have every write up to the stop
+            if (!restart.barrier().restrict(node.address(), Access.READ_ONLY)
+                    && node.runsRelease(NacosReleases::keepsRecordsOnlyInMemory)) {
+                new WriteRefusal(restart, node.address()).begin();
+            }
+        }
+    }
+
+    private static void admitDriver(Restart restart)
+            throws StepFailedException, InterruptedException {
+        for (String node : restart.observer().addresses()) {
+            if (restart.barrier().isRestricting(node)) {
+                restart.barrier().restrict(node, Access.ONLY_PEERS);
+            }
+        }
+    }
 
     @Override
     public String name() {
@@ -61,6 +135,7 @@ final class ClientAccess implements Hold {
             throws StepFailedException, InterruptedException {
         // the restart that a run resumes closes its server again
         if (occasion == Occasion.RESUME) {
+            openAfterOutage(context);
             return;
         }
         List<String> problems = new ArrayList<>();
@@ -84,6 +159,16 @@ final class ClientAccess implements Hold {
         }
         if (!problems.isEmpty()) {
             throw new StepFailedException(String.join("\n", problems));
+        }
+    }
+
+    /** The rules of a run that was killed in an outage would refuse this run's writes too. */
+    private static void openAfterOutage(RunContext context)
+            throws StepFailedException, InterruptedException {
+        if (context.observer().file().way().hasOutage() && context.job().has(Mark.STOPPED_AT)) {
+            for (String node : context.observer().state().where(one -> !one.runs(Software.NONE))) {
+                context.barrier().open(node);
+            }
         }
     }
 

@@ -96,14 +96,10 @@ final class ClusterTransfer {
         }
     }
 
-    /** Without a client at the servers, they must show exactly what the stopped ones held. */
+    /** The servers must show what the stopped ones held. The history explains a client's change. */
     private static void compare(Restart restart)
             throws IOException, StepFailedException, InterruptedException {
         Observer observer = restart.observer();
-        if (restart.job().has(Mark.REACHABLE)) {
-            // the step's gate allows for what clients have changed since
-            return;
-        }
         List<String> converted =
                 restart.job().store().read(Saved.CONVERTED).stream()
                         .flatMap(Stream::of)
@@ -121,7 +117,10 @@ final class ClusterTransfer {
                     }
                     return problems;
                 };
-        observer.await("every server to list the persistent instances", READ_LIMIT, listed);
+        // where clients may have deregistered instances, the gate applies allow-missing
+        if (!restart.job().has(Mark.REACHABLE)) {
+            observer.await("every server to list the persistent instances", READ_LIMIT, listed);
+        }
         for (String node : observer.addresses()) {
             restart.gate().content(restart.step()).requireKept(node);
         }

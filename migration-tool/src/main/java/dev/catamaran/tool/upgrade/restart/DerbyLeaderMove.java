@@ -1,6 +1,8 @@
 package dev.catamaran.tool.upgrade.restart;
 
 import dev.catamaran.tool.derby.DerbySnapshot;
+import dev.catamaran.tool.upgrade.Mark;
+import dev.catamaran.tool.upgrade.Observer;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
 import java.io.IOException;
 import java.util.List;
@@ -11,31 +13,64 @@ import java.util.stream.Stream;
  * Wakes a starting server on Derby that has missed its cluster's election. Nacos's {@code
  * EmbeddedDumpService} waits for the next announcement of a leader, even if the server already
  * knows one, and the server opens its HTTP port only afterwards.
+ *
+ * <p>From outside, such a server looks like one that is writing its config files, and an
+ * announcement makes that one erase them. So each wait is twice as long as the last, and {@link
+ * ConfigReads} finds a server that was disturbed nevertheless.
  */
 final class DerbyLeaderMove {
 
-    private static final long INTERVAL_MS = 15_000;
+    /** Counted from the first answer of a server that has started at the same time. */
+    private static final long FIRST_WAIT_TOGETHER_MS = 15_000;
+
+    /** Counted from the start of a server whose peers run. */
+    private static final long FIRST_WAIT_ALONE_MS = 60_000;
 
     private record Transfer(String through, String successor) {}
 
     private final Restart restart;
+    private long waitMs;
     private long dueAtMs = Long.MAX_VALUE;
 
     DerbyLeaderMove(Restart restart) {
         this.restart = restart;
+        long first =
+                restart.facts().stopsAllServers() ? FIRST_WAIT_TOGETHER_MS : FIRST_WAIT_ALONE_MS;
+        this.waitMs = first << (2 * restart.job().number(Mark.REPAIRS));
     }
 
-    /** Moves the leader whenever a server has stayed silent for an interval beside the others. */
-    void holdIfDue(ClusterState cluster, ManagedServer server) {
-        Optional<Transfer> transfer = plan(cluster, server);
+    /** Whether the servers are a cluster that keeps its configs in Derby. */
+    static boolean isNeeded(ClusterState cluster) {
+        return cluster.nodes().stream()
+                .anyMatch(node -> node.leaders().containsKey(DerbySnapshot.GROUP));
+    }
+
+    /** The same check for one starting server, which also moves the leader when that is due. */
+    Observer.Check whileUnmet(Observer.Check sign) {
+        if (!isNeeded(restart.facts().cluster())) {
+            return sign;
+        }
+        return () -> {
+            List<String> problems = sign.problems();
+            if (!problems.isEmpty()) {
+                moveIfDue(restart.observer().state());
+            }
+            return problems;
+        };
+    }
+
+    /** Moves the leader whenever a server has stayed silent for a wait beside the others. */
+    void moveIfDue(ClusterState cluster) {
+        Optional<Transfer> transfer = plan(cluster, restart.facts().coming());
         if (transfer.isEmpty()) {
             return;
         }
-        dueAtMs = Math.min(dueAtMs, restart.nowMs() + INTERVAL_MS);
+        dueAtMs = Math.min(dueAtMs, restart.nowMs() + waitMs);
         if (restart.nowMs() < dueAtMs) {
             return;
         }
-        dueAtMs = restart.nowMs() + INTERVAL_MS;
+        waitMs *= 2;
+        dueAtMs = restart.nowMs() + waitMs;
         String successor = transfer.get().successor();
         restart.observer()
                 .say(

@@ -10,6 +10,7 @@ import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.plan.Inventory;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -46,14 +47,18 @@ record EphemeralSnapshot(List<InstanceRecord> instances) {
                     .writing(Mark.EDITS_PENDING);
 
     /** Saves none if no server can be read, which must not hold up a rollback. */
-    private static void save(Restart restart) throws IOException {
-        List<InstanceRecord> found = List.of();
+    private static void save(Restart restart)
+            throws IOException, StepFailedException, InterruptedException {
+        List<InstanceRecord> found = new ArrayList<>();
         for (String node : restart.facts().cluster().where(restart.facts().leaving().runs())) {
-            try {
-                found = readFrom(restart, node);
+            Observer.Action reading = () -> found.addAll(readFrom(restart, node));
+            if (restart.observer()
+                    .awaitOrWarn(
+                            "the instances of " + node,
+                            Duration.ZERO,
+                            reading.asCheck(),
+                            CONSEQUENCE)) {
                 break;
-            } catch (IOException e) {
-                restart.warn(CONSEQUENCE + ": " + e.getMessage());
             }
         }
         restart.job().store().save(Saved.INSTANCES, found.toArray(InstanceRecord[]::new));

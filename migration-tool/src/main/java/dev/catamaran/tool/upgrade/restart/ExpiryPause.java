@@ -5,27 +5,32 @@ import dev.catamaran.tool.upgrade.Observer;
 import dev.catamaran.tool.upgrade.PlatformInspector;
 import dev.catamaran.tool.upgrade.RunningJob;
 import dev.catamaran.tool.upgrade.StepFailedException;
+import dev.catamaran.tool.upgrade.Timers;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
 import dev.catamaran.tool.upgrade.plan.NodeState;
 import dev.catamaran.tool.upgrade.plan.Software;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
 /**
  * Pauses the expiry checks of Nacos servers, which otherwise delete live instances when a server
- * comes or goes. A pause is recorded before it begins, so that any later run of the job ends it;
- * checks that the operator has turned off are left alone.
+ * comes or goes. A pause is recorded before it begins, so that any later run of the job ends it,
+ * and timers end it if no run does. Checks that the operator has turned off are left alone.
  */
-record ExpiryPause(Observer observer, RunningJob job) {
+record ExpiryPause(Observer observer, RunningJob job, Timers timers) {
 
     /** Short, because a run that is ending waits for it. */
     private static final Duration RESTORE_LIMIT = Duration.ofSeconds(20);
 
     /** Nacos looks for expired instances every 5 s. */
     private static final Duration EXPIRY_ROUND = Duration.ofSeconds(6);
+
+    /** Within this time, every live instance sends a heartbeat to its new owner. */
+    private static final Duration HEARTBEAT_TIMEOUT = Duration.ofSeconds(15);
 
     /** Stands in the job's list of paused servers for the switch that the cluster stores. */
     private static final String CLUSTER = "the cluster";
@@ -58,6 +63,24 @@ record ExpiryPause(Observer observer, RunningJob job) {
 
     static final Action INCLUDE_SERVER =
             Action.always("extend-pause", restart -> restart.pause().awaitIncluded(restart.node()));
+
+    /** A longer pause would keep ended instances listed for longer than Nacos does. */
+    static final Action AWAIT_HEARTBEATS =
+            Action.always(
+                            "await-heartbeats",
+                            restart ->
+                                    restart.gate()
+                                            .stayReady(
+                                                    restart.step(),
+                                                    restart.job().number(Mark.READY_SINCE),
+                                                    Collections.min(
+                                                            List.of(
+                                                                    HEARTBEAT_TIMEOUT,
+                                                                    restart.observer()
+                                                                            .file()
+                                                                            .times()
+                                                                            .settle()))))
+                    .reading(Mark.READY_SINCE);
 
     static final Action RESUME = Action.always("resume-expiry", restart -> restart.pause().end());
 
@@ -108,12 +131,16 @@ record ExpiryPause(Observer observer, RunningJob job) {
                 @Override
                 public void release(RunContext context, Occasion occasion)
                         throws IOException, StepFailedException, InterruptedException {
-                    ExpiryPause pause = new ExpiryPause(context.observer(), context.job());
+                    ExpiryPause pause =
+                            new ExpiryPause(context.observer(), context.job(), context.timers());
                     if (occasion == Occasion.FAILURE && pause.isOn()) {
                         pause.settle();
                     }
                     if (occasion != Occasion.RESUME) {
                         pause.end();
+                    } else if (pause.isOn()) {
+                        // the timers of a killed run must not fire while its restart goes on
+                        pause.guard();
                     }
                 }
             };
@@ -137,6 +164,7 @@ record ExpiryPause(Observer observer, RunningJob job) {
                     () -> {
                         if (observer.cluster().checksAreOn(server)) {
                             job.update(progress -> progress.withPaused(server, true));
+                            timers.guardChecks(List.of(server), false);
                             job.cluster().setChecks(server, false);
                             observer.say("paused the expiry checks of " + server);
                         }
@@ -149,6 +177,9 @@ record ExpiryPause(Observer observer, RunningJob job) {
     }
 
     private void awaitIncluded(String server) throws StepFailedException, InterruptedException {
+        if (isOnForCluster() || paused().contains(server)) {
+            timers.guardChecks(List.of(server), isOnForCluster());
+        }
         job.perform(server + " to pause its expiry checks", () -> include(server));
     }
 
@@ -162,10 +193,15 @@ record ExpiryPause(Observer observer, RunningJob job) {
         }
     }
 
+    private void guard() {
+        timers.guardChecks(isOnForCluster() ? observer.addresses() : paused(), isOnForCluster());
+    }
+
     private List<String> pauseCluster() throws IOException {
         List<String> nodes = answering();
         if (observer.cluster().checksAreOn(nodes.get(0))) {
             job.update(progress -> progress.withPaused(CLUSTER, true));
+            guard();
             job.cluster().storeChecks(nodes.get(0), false);
             observer.say("paused the expiry checks of " + CLUSTER);
         }
@@ -188,14 +224,13 @@ record ExpiryPause(Observer observer, RunningJob job) {
         }
     }
 
-    private void saveForNextStart(String server) {
-        try {
-            job.cluster().requestSnapshot(server);
-        } catch (IOException e) {
-            observer.warn(
-                    "the next server at %s may expire instances while it starts: %s"
-                            .formatted(server, e.getMessage()));
-        }
+    private void saveForNextStart(String server) throws StepFailedException, InterruptedException {
+        Observer.Action snapshot = () -> job.cluster().requestSnapshot(server);
+        observer.awaitOrWarn(
+                server + " to take a raft snapshot",
+                EXPIRY_ROUND,
+                snapshot.asCheck(),
+                "the next server at %s may expire instances while it starts".formatted(server));
     }
 
     /** Extends the pause to a server that has started since it began. */
@@ -229,6 +264,7 @@ record ExpiryPause(Observer observer, RunningJob job) {
 
     /** Restores every server that can be reached, and fails if one is left. */
     void end() throws IOException, StepFailedException, InterruptedException {
+        timers.stopRenewals();
         List<String> paused = paused();
         List<String> left = new ArrayList<>();
         for (String server : paused) {
@@ -238,13 +274,16 @@ record ExpiryPause(Observer observer, RunningJob job) {
                 left.add(server);
             }
         }
+        if (!paused.isEmpty() && left.isEmpty()) {
+            timers.cancelChecks();
+        }
         // only now, so that a broken journal keeps no server paused
         for (String server : paused) {
             job.update(progress -> progress.withPaused(server, left.contains(server)));
         }
         if (!left.isEmpty()) {
             throw new StepFailedException(
-                    "the expiry checks of %s may still be paused. The next run restores them, and so does %s"
+                    "the expiry checks of %s may still be paused. Timers resume them within five minutes. So does the next run, or %s"
                             .formatted(
                                     String.join(", ", left),
                                     left.contains(CLUSTER)

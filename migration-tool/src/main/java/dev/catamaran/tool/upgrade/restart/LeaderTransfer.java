@@ -6,6 +6,7 @@ import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.TrafficControl;
 import dev.catamaran.tool.upgrade.plan.ClientMove;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
+import dev.catamaran.tool.upgrade.plan.Software;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -172,6 +173,10 @@ record LeaderTransfer(Restart restart, Map<String, String> successors) {
         }
         String node = restart.node();
         boolean closed = restart.barrier().restrict(node, TrafficControl.Access.DRIVER);
+        if (!restart.barrier().filters(node) && !restart.facts().leaving().is(Software.NACOS_3)) {
+            // it would acknowledge ephemeral writes that it has no time left to replicate
+            closed = new WriteRefusal(restart, node).begin();
+        }
         long replicatedAtMs = restart.nowMs() + (closed ? REPLICATION_MS : 0);
         Observer.Check moved =
                 () -> {

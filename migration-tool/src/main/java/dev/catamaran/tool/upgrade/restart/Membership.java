@@ -183,7 +183,7 @@ final class Membership {
             restart.observer().poll(node + " to answer", FOUR_FAILED_REPORTS, listens);
             restart.settings().restore(TemporarySetting.FAILURE_THRESHOLD);
         }
-        restart.job().awaitStart(restart.facts().coming().start(), node, listens);
+        ServerProcess.awaitStart(restart, listens);
     }
 
     /**

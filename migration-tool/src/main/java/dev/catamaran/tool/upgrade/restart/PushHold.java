@@ -110,7 +110,7 @@ record PushHold(Observer observer, RunningJob job, TrafficControl traffic) {
         return observer.retry(
                 "a timer on " + server,
                 LIMIT,
-                () -> traffic.sendLater(server, client().requestToResumePushes(server)));
+                () -> traffic.sendLater(server, client().timerToResumePushes(server)));
     }
 
     private List<String> set(String server, boolean on) throws IOException {
@@ -138,7 +138,8 @@ record PushHold(Observer observer, RunningJob job, TrafficControl traffic) {
         }
         for (String server : resumed) {
             try {
-                traffic.sendLater(server, "");
+                traffic.sendLater(
+                        server, TrafficControl.Timer.cancelling(TrafficControl.Timer.PUSHES));
             } catch (IOException e) {
                 // the timer then sets a switch that is already on
             }

@@ -58,7 +58,7 @@ record Restart(RestartFacts facts, Stage resumedAt, RunContext context) {
     }
 
     ExpiryPause pause() {
-        return new ExpiryPause(observer(), job());
+        return new ExpiryPause(observer(), job(), context.timers());
     }
 
     ClusterClient cluster() {

@@ -58,6 +58,17 @@ record RestartFacts(
         return conditions.contains(condition);
     }
 
+    /** A server that is taken back may be broken, so some failures are then only warnings. */
+    boolean goesBack() {
+        return is(Purpose.UNDO) || is(Purpose.ROLLBACK);
+    }
+
+    boolean stopsAllServers() {
+        return has(Condition.OFFLINE)
+                || step.kind() == Step.Kind.RESTORE
+                || cluster.nodes().size() == 1;
+    }
+
     List<String> nacos1Peers() {
         return cluster.runningBesides(Software.NACOS_1, node);
     }

@@ -68,9 +68,13 @@ final class RestartPlan {
         boolean routesConfigs = facts.has(COMPANION) && step.kind() == Step.Kind.CATAMARAN;
 
         addIf(step.crossesTo3x(), ConfigRouting.RELOAD_2X);
+        addIf(facts.has(PACKET_FILTER) && !goesBack(), ClientAccess.REQUIRE_FILTER);
         addIf(upgradesToMember, MemberSnapshot.SHORTEN_RAFT_LOGS);
         backUp();
         addIf(routesConfigs && facts.stopsLastNacos1(), ConfigRouting.TO_COMPANION);
+        if (!facts.coming().isMember()) {
+            sampleConfigs();
+        }
         add(pauseExpiry(), Action.command(CommandName.BEFORE_NODE, Stage.STOPPED));
         addIf(leaves3x, DefaultNamespace.CARRY_BACK_AT_PEER);
         leave();
@@ -85,11 +89,18 @@ final class RestartPlan {
                 !step.isStaged() && facts.leaving().is(Software.NACOS_3) && goesBack(),
                 DefaultNamespace.CARRY_BACK);
         add(facts.is(UNDO) ? ExpiryPause.RESUME : ExpiryPause.RESUME_AND_WATCH);
+        if (!involvesNacos1()) {
+            settle();
+        }
         addIf(routesConfigs && facts.is(UNDO), ConfigRouting.FROM_COMPANION);
     }
 
+    private boolean involvesNacos1() {
+        return facts.leaving().is(Software.NACOS_1) || facts.coming().is(Software.NACOS_1);
+    }
+
     private Action pauseExpiry() {
-        if (facts.leaving().is(Software.NACOS_1) || facts.coming().is(Software.NACOS_1)) {
+        if (involvesNacos1()) {
             return ExpiryPause.PAUSE_1X_PEERS;
         }
         return facts.is(UNDO) ? ExpiryPause.TRY_PAUSE : ExpiryPause.PAUSE;
@@ -197,6 +208,12 @@ final class RestartPlan {
         add(Readiness.RELOAD_UNTIL_READY, ExpiryPause.INCLUDE_SERVER);
         addIf(facts.coming().is(Software.NACOS_1), SettingsHold.RESTORE_THRESHOLD);
         add(CatchUp.AWAIT);
+        addIf(facts.has(CONFIGS), ConfigReads.READ);
+    }
+
+    /** An undo has no time for that, and uses the sample of its step. */
+    private void sampleConfigs() {
+        addIf(facts.has(CONFIGS) && !facts.is(UNDO), ConfigReads.SAMPLE);
     }
 
     private void admit() {
@@ -209,8 +226,20 @@ final class RestartPlan {
         addIf(keepsTokens, Readiness.REQUIRE_TOKENS);
         addIf(!goesBack(), Readiness.REQUIRE_FINGERPRINT);
         addIf(facts.has(CONFIGS) && step.kind() == Step.Kind.NACOS2, ConfigRouting.ALLOW_UPSTREAM);
-        // a packet filter could refuse a probe, and a readiness gate waits for the pod's Services
-        addIf(isNacos, ClientAccess.ADMIT, awaitProbes());
+        addIf(isNacos, ClientAccess.ADMIT);
+        // Nacos 1.x needs its pause for the whole settle time
+        if (involvesNacos1()) {
+            settle();
+        } else {
+            add(ExpiryPause.AWAIT_HEARTBEATS);
+        }
+    }
+
+    /** A packet filter could refuse a probe, and a readiness gate waits for the pod's Services. */
+    private void settle() {
+        addIf(
+                !facts.coming().isMember(),
+                goesBack() ? Readiness.TRY_AWAIT_PROBES : Readiness.AWAIT_PROBES);
         add(Readiness.SETTLE);
     }
 
@@ -223,11 +252,12 @@ final class RestartPlan {
         addIf(facts.is(ROLLBACK), Action.command(CommandName.CHECK_NODE, Stage.STOPPED));
         add(Action.command(CommandName.BEFORE_NODE, Stage.STOPPED));
         addIf(facts.is(ROLLBACK), SingleServerData.SAVE_CONTENT);
+        sampleConfigs();
         addIf(closes && !facts.is(UNDO), EphemeralSnapshot.SAVE);
-        addIf(closes, ClientAccess.CLOSE);
-        addIf(facts.is(UPGRADE), SingleServerData.SAVE_RECORDS);
-        addIf(facts.is(ROLLBACK), SingleServerData.TRY_SAVE_RECORDS);
-        add(Outage.BEGIN, ServerProcess.stopOf(facts.leaving()));
+        addIf(facts.is(ROLLBACK), SingleServerData.WRITE_CANARY);
+        add(Outage.BEGIN);
+        saveRecords();
+        add(ServerProcess.stopOf(facts.leaving()));
         addIf(facts.is(UPGRADE), Action.command(CommandName.PREPARE_NEW, Stage.STOPPED));
         addIf(keepsTargetsWrites, SingleServerData.RETURN_DERBY);
         addIf(
@@ -238,19 +268,41 @@ final class RestartPlan {
         add(ServerProcess.startOf(facts.coming()), ServerProcess.AWAIT_ANSWER);
         follow();
         add(Readiness.AWAIT_SERVING);
-        addIf(
-                keepsTargetsWrites && facts.leaving().is(Software.NACOS_3),
-                DefaultNamespace.CARRY_BACK);
-        addIf(keepsTargetsWrites, SingleServerData.VERIFY_RECORDS);
-        addIf(closes, EphemeralSnapshot.RESTORE, ClientAccess.ADMIT);
-        add(Outage.END);
+        verifyData(keepsTargetsWrites);
+        addIf(closes, EphemeralSnapshot.RESTORE);
+        add(ClientAccess.ADMIT, Outage.END);
         addIf(facts.is(ROLLBACK), SingleServerData.RELEASE_OLD_JOB);
         add(Readiness.AWAIT_READY, CatchUp.REFRESH_LISTS, EphemeralSnapshot.RESTORE_EDITS);
         addIf(!goesBack(), Readiness.REQUIRE_FINGERPRINT);
-        add(awaitProbes(), Readiness.SETTLE);
+        settle();
     }
 
-    /** An undo returns to the untouched data, because no client has reached the target. */
+    private void saveRecords() {
+        add(ClientAccess.REFUSE_WRITES);
+        addIf(
+                !facts.is(UNDO),
+                facts.is(UPGRADE) ? RecordComparison.SAVE : RecordComparison.TRY_SAVE);
+    }
+
+    /** A server that goes back may need the driver's writes before it can be compared. */
+    private void verifyData(boolean keepsTargetsWrites) {
+        addIf(goesBack(), ClientAccess.ADMIT_DRIVER);
+        addIf(
+                keepsTargetsWrites && facts.leaving().is(Software.NACOS_3),
+                DefaultNamespace.CARRY_BACK);
+        addIf(goesBack() && facts.has(Condition.OFFLINE), DoubleWrite.KEEP_CLOSED);
+        addIf(goesBack(), SingleServerData.VERIFY_RECORDS);
+        add(goesBack() ? RecordComparison.TRY_COMPARE : RecordComparison.COMPARE);
+        addIf(facts.has(CONFIGS), ConfigReads.READ);
+        addIf(
+                facts.has(Condition.OFFLINE) && facts.is(UPGRADE),
+                ClusterTransfer.COMPARE,
+                AllServers.END_UNDO);
+        addIf(!goesBack(), ClientAccess.ADMIT_DRIVER);
+        add(goesBack() ? RecordComparison.TRY_RESTORE_HEALTH : RecordComparison.RESTORE_HEALTH);
+    }
+
+    /** An undo returns to the untouched data, because the target has refused all writes. */
     private void replaceAllServers() {
         boolean keepsTargetsWrites = facts.is(ROLLBACK) && facts.has(Condition.TARGET_STARTED);
 
@@ -259,33 +311,35 @@ final class RestartPlan {
         addIf(facts.is(UPGRADE), AllServers.command(CommandName.BACKUP_RUNNING, Stage.SERVING));
         add(AllServers.command(CommandName.BEFORE_NODE, Stage.STOPPED));
         addIf(facts.is(ROLLBACK), SingleServerData.SAVE_CONTENT);
-        addIf(facts.is(UPGRADE), SingleServerData.SAVE_RECORDS);
-        addIf(facts.is(ROLLBACK), SingleServerData.TRY_SAVE_RECORDS);
+        sampleConfigs();
         addIf(!facts.is(UNDO), EphemeralSnapshot.SAVE);
+        addIf(facts.is(ROLLBACK), SingleServerData.WRITE_CANARY);
         add(Outage.BEGIN, AllServers.CLOSE);
         addIf(facts.is(UPGRADE), AllServers.QUIESCE);
+        saveRecords();
         add(AllServers.STOP);
         addIf(facts.is(UPGRADE), ClusterTransfer.CONVERT);
         addIf(keepsTargetsWrites, ClusterTransfer.RETURN);
         addIf(goesBack(), AllServers.command(CommandName.PUT_BACK, Stage.STOPPED));
         add(AllServers.START, Readiness.AWAIT_SERVING);
-        addIf(goesBack(), Restoration.AWAIT_RAFT_CHANGE, DoubleWrite.KEEP_CLOSED);
-        addIf(facts.is(UPGRADE), ClusterTransfer.COMPARE);
-        addIf(
-                keepsTargetsWrites && facts.leaving().is(Software.NACOS_3),
-                DefaultNamespace.CARRY_BACK);
-        addIf(keepsTargetsWrites, SingleServerData.VERIFY_RECORDS);
+        addIf(facts.has(CONFIGS) && !facts.is(UNDO), AllServers.ADOPT_HISTORY);
+        addIf(goesBack(), Restoration.AWAIT_RAFT_CHANGE);
+        verifyData(keepsTargetsWrites);
         add(EphemeralSnapshot.RESTORE, AllServers.ADMIT, Outage.END);
         addIf(facts.is(ROLLBACK), SingleServerData.RELEASE_OLD_JOB);
         add(EphemeralSnapshot.RESTORE_EDITS, AllServers.AWAIT_CLIENTS, Readiness.AWAIT_READY);
         addIf(!goesBack(), Readiness.REQUIRE_FINGERPRINT);
-        add(awaitProbes(), Readiness.SETTLE);
+        settle();
     }
 
     private void restartAllServers() {
-        add(Restoration.CHECK_NODES, EphemeralSnapshot.SAVE, Outage.BEGIN);
+        add(Restoration.CHECK_NODES);
+        sampleConfigs();
+        add(EphemeralSnapshot.SAVE, Outage.BEGIN);
         add(Restoration.STOP_MEMBERS, Restoration.COPY_RECORDS, Restoration.START_SERVERS);
-        add(Readiness.AWAIT_SERVING, Restoration.AWAIT_RAFT, EphemeralSnapshot.RESTORE);
+        add(Readiness.AWAIT_SERVING, Restoration.AWAIT_RAFT);
+        addIf(facts.has(CONFIGS), ConfigReads.READ);
+        add(RecordComparison.TRY_RESTORE_HEALTH, EphemeralSnapshot.RESTORE);
         add(Restoration.ADMIT_CLIENTS, Outage.END, EphemeralSnapshot.RESTORE_EDITS);
     }
 
@@ -304,13 +358,8 @@ final class RestartPlan {
         }
     }
 
-    private Action awaitProbes() {
-        return goesBack() ? Readiness.TRY_AWAIT_PROBES : Readiness.AWAIT_PROBES;
-    }
-
-    /** A server that is taken back may be broken, so some failures are then only warnings. */
     private boolean goesBack() {
-        return facts.is(UNDO) || facts.is(ROLLBACK);
+        return facts.goesBack();
     }
 
     private void add(Action... next) {

@@ -137,9 +137,24 @@ public final class RestartStep {
                         || !cluster.where(leaving().runs()).isEmpty())) {
             job.set(Mark.TARGET_STARTED);
         }
-        runner.run(
-                facts(first, cluster),
-                AllServers.resume(observer, job, cluster, leaving(), coming()));
+        try {
+            runner.run(
+                    facts(first, cluster),
+                    AllServers.resume(observer, job, cluster, leaving(), coming()));
+        } catch (StepFailedException.RestartNeeded needed) {
+            beginRepair(needed);
+            for (String node : needed.nodes()) {
+                job.repeat(coming().start(), node);
+                job.stopIfRunning(coming().stop(), node, true);
+            }
+            replaceAll();
+        }
+    }
+
+    private void beginRepair(StepFailedException.RestartNeeded needed) throws IOException {
+        observer.say(needed.getMessage() + ". A restart writes the files again");
+        watcher.alarm().unfollow();
+        job.set(Mark.REPAIRS, job.number(Mark.REPAIRS) + 1);
     }
 
     private Purpose purpose() {
@@ -247,6 +262,10 @@ public final class RestartStep {
         }
         try {
             runner.run(facts, stage(cluster.node(node)));
+        } catch (StepFailedException.RestartNeeded needed) {
+            beginRepair(needed);
+            job.set(Mark.FAILED);
+            restart(node);
         } catch (StepFailedException failed) {
             if (purpose() != Purpose.RESTART) {
                 throw failed;
@@ -268,7 +287,7 @@ public final class RestartStep {
     private void beginAnew(String node) throws IOException {
         job.forgetCommands(node);
         job.clear(Mark.ANSWERED, Mark.STOPPED_AT, Mark.OUTAGE, Mark.FAILED);
-        job.clear(Mark.LAST_WRITE, Mark.CANNOT_RETURN_RECORDS);
+        job.clear(Mark.LAST_WRITE, Mark.CANNOT_RETURN_RECORDS, Mark.RECORDS_COMPARED);
     }
 
     /** Uses only marks that every release has written, so it also resumes their jobs. */

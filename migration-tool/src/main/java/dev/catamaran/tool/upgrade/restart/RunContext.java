@@ -3,6 +3,7 @@ package dev.catamaran.tool.upgrade.restart;
 import dev.catamaran.tool.upgrade.ClientBarrier;
 import dev.catamaran.tool.upgrade.Observer;
 import dev.catamaran.tool.upgrade.RunningJob;
+import dev.catamaran.tool.upgrade.Timers;
 import dev.catamaran.tool.upgrade.gate.Gate;
 import dev.catamaran.tool.upgrade.gate.Watcher;
 import dev.catamaran.tool.upgrade.settings.TemporarySettings;
@@ -15,7 +16,8 @@ public record RunContext(
         Watcher watcher,
         ClientBarrier barrier,
         ConnectionDrain drain,
-        TemporarySettings settings) {
+        TemporarySettings settings,
+        Timers timers) {
 
     public static RunContext of(
             Observer observer, RunningJob job, Gate gate, Watcher watcher, ClientBarrier barrier) {
@@ -27,6 +29,7 @@ public record RunContext(
                 watcher,
                 barrier,
                 new ConnectionDrain(observer, watcher, pushes, gate),
-                new TemporarySettings(job.inspector().settingsControl(), job, observer.log()));
+                new TemporarySettings(job.inspector().settingsControl(), job, observer.log()),
+                new Timers(observer, job.inspector().traffic(), job.cluster().restarts()));
     }
 }

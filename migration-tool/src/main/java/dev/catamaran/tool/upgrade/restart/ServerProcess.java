@@ -74,6 +74,9 @@ final class ServerProcess {
 
     static void start(Restart restart)
             throws IOException, StepFailedException, InterruptedException {
+        if (restart.facts().stopsAllServers()) {
+            restart.barrier().watchForLapses();
+        }
         ManagedServer server = restart.facts().coming();
         restart.job().start(server.start(), server.stop(), restart.node(), answers(restart));
         // a new container or pod has no rules yet
@@ -83,8 +86,17 @@ final class ServerProcess {
 
     static void awaitAnswer(Restart restart)
             throws IOException, StepFailedException, InterruptedException {
+        awaitStart(restart, answers(restart));
+    }
+
+    /** Waits for a sign of the started server. */
+    static void awaitStart(Restart restart, Observer.Check sign)
+            throws IOException, StepFailedException, InterruptedException {
         restart.job()
-                .awaitStart(restart.facts().coming().start(), restart.node(), answers(restart));
+                .awaitStart(
+                        restart.facts().coming().start(),
+                        restart.node(),
+                        new DerbyLeaderMove(restart).whileUnmet(sign));
     }
 
     static Observer.Check answers(Restart restart) {

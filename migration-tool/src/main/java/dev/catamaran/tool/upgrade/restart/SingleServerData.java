@@ -37,18 +37,16 @@ final class SingleServerData {
     /** The exit code of a Catamaran that does not know an action of {@code upgrade home}. */
     private static final int WRONG_USAGE = 2;
 
-    /** For Nacos 1.3.1 and 1.3.2, whose files lack the records. */
-    static final Action SAVE_RECORDS =
-            Action.unlessStopped("save-records", SingleServerData::saveBeforeUpgrade)
-                    .writing(Mark.RECORDS_SAVED);
-
-    static final Action TRY_SAVE_RECORDS =
-            Action.whileServing("save-records", SingleServerData::saveBeforeReturn)
+    /**
+     * The canary is among the server's last writes, so it shows whether the files have returned.
+     */
+    static final Action WRITE_CANARY =
+            Action.whileServing("write-last-canary", SingleServerData::writeCanary)
                     .orWarn(
                             restart ->
                                     "the records that return from the server's files cannot be"
                                             + " verified")
-                    .writing(Mark.RECORDS_SAVED, Mark.LAST_WRITE);
+                    .writing(Mark.LAST_WRITE);
 
     static final Action SAVE_CONTENT =
             Action.unlessStopped("save-content", SingleServerData::saveContent)
@@ -78,8 +76,7 @@ final class SingleServerData {
 
     static final Action VERIFY_RECORDS =
             Action.always("verify-records", SingleServerData::verifyRecords)
-                    .reading(Mark.RECORDS_SAVED, Mark.LAST_WRITE)
-                    .writing(Mark.RECORDS_SAVED);
+                    .reading(Mark.RECORDS_SAVED, Mark.RECORDS_COMPARED, Mark.LAST_WRITE);
 
     /** The old home may still have the lock of the job that stopped its server. */
     static final Action RELEASE_OLD_JOB =
@@ -99,16 +96,9 @@ final class SingleServerData {
         job.set(Mark.RECORDS_SAVED);
     }
 
-    private static void saveBeforeUpgrade(Restart restart)
-            throws IOException, StepFailedException, InterruptedException {
-        saveRecords(restart.job(), restart.node(), restart.observer().inventory(restart.node()));
-    }
-
-    /** The canary is the server's last known write, so it shows whether the files have returned. */
-    private static void saveBeforeReturn(Restart restart)
+    private static void writeCanary(Restart restart)
             throws IOException, StepFailedException, InterruptedException {
         Observer observer = restart.observer();
-        saveRecords(restart.job(), restart.node(), observer.inventory(restart.node(), READ_LIMIT));
         String value = "last-write-" + restart.nowMs();
         Observer.Action write = () -> restart.cluster().write(restart.node(), Canary.FIRST, value);
         observer.await(restart.node() + " to store a canary", READ_LIMIT, write.asCheck());
@@ -206,7 +196,7 @@ final class SingleServerData {
         RunningJob job = restart.job();
         Observer observer = restart.observer();
         String node = restart.node();
-        if (!job.has(Mark.RECORDS_SAVED)) {
+        if (!job.has(Mark.RECORDS_SAVED) || RecordComparison.isDone(restart)) {
             return;
         }
         boolean startsEmpty =
@@ -220,11 +210,19 @@ final class SingleServerData {
                                                 .equals(lastWrite)
                                 ? List.of()
                                 : List.of("it lacks the last write before the stop");
+        boolean isUntouched =
+                restart.facts().is(RestartFacts.Purpose.UNDO) && !job.has(Mark.UNDO_KEEPS_WRITES);
+        boolean wereReturned =
+                job.hasRun(CommandName.RETURN_RECORDS, node)
+                        || job.hasRun(CommandName.RETURN_PACKED, node);
         if (startsEmpty
-                || !(job.hasRun(CommandName.RETURN_RECORDS, node)
-                        || job.hasRun(CommandName.RETURN_PACKED, node))
-                || !observer.poll(node + " to show the returned records", READ_LIMIT, returned)
-                        .isEmpty()) {
+                || (!isUntouched
+                        && (!wereReturned
+                                || !observer.poll(
+                                                node + " to show the returned records",
+                                                READ_LIMIT,
+                                                returned)
+                                        .isEmpty()))) {
             // a job that has taken over lacks the reading, and can only report the loss
             Optional<RegistryTable> saved = job.store().carried();
             // what a server that starts empty has, its clients have written since
@@ -243,9 +241,14 @@ final class SingleServerData {
                                 .write(node, RecordChanges.ofSettings(now, wanted));
                     };
             restart.job().perform(node + " to take the records", write);
-            restart.gate().content(restart.step()).recordDifferences(node, List.of(NOT_RETURNED));
+            if (saved.isEmpty()
+                    || !startsEmpty
+                    || !restart.barrier().hasKeptClientsFrom(observer.addresses())) {
+                restart.gate()
+                        .content(restart.step())
+                        .recordDifferences(node, List.of(NOT_RETURNED));
+            }
         }
-        job.clear(Mark.RECORDS_SAVED);
     }
 
     private static void removeOldLock(Restart restart)

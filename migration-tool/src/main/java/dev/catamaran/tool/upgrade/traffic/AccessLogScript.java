@@ -1,6 +1,6 @@
 package dev.catamaran.tool.upgrade.traffic;
 
-import dev.catamaran.tool.upgrade.platform.Resources;
+import dev.catamaran.tool.upgrade.process.Resources;
 
 /** The script that reduces an access log on its node, the same on hosts and in containers. */
 public final class AccessLogScript {

@@ -2,9 +2,9 @@ package dev.catamaran.tool.upgrade.traffic;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.catamaran.tool.upgrade.platform.Resources;
 import dev.catamaran.tool.upgrade.process.CommandProcess.Input;
 import dev.catamaran.tool.upgrade.process.ProgramRunner;
+import dev.catamaran.tool.upgrade.process.Resources;
 import dev.catamaran.tool.upgrade.process.Ssh;
 import java.io.IOException;
 import java.time.Duration;

@@ -8,6 +8,7 @@ import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.upgrade.TrafficControl;
 import dev.catamaran.tool.upgrade.TrafficControl.Access;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
+import dev.catamaran.tool.upgrade.plan.Finding;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
@@ -31,13 +32,11 @@ import java.util.stream.Stream;
  */
 public final class PacketFilter implements TrafficControl {
 
-    private static final String NO_FILTER = "none";
+    /** What the script prints if it has no program to filter with. */
+    public static final String NO_PROGRAM = "none";
+
     private static final String OPEN = "everyone";
     private static final String COUNT = "_count";
-
-    private static final String COST =
-            "clients can reach a server while it stops and starts. For some seconds they may then"
-                    + " read old configs or short lists, and an acknowledged write can be lost.";
 
     /**
      * A node's network.
@@ -65,6 +64,9 @@ public final class PacketFilter implements TrafficControl {
 
         /** A shell in which the server's own address reaches it. */
         Bash shell(String address) throws IOException, InterruptedException;
+
+        /** What the operator must install or grant if the filter does not work at a node. */
+        String remedy(String address);
 
         /** The IP address of the server at an address. */
         default InetAddress resolve(String address) throws IOException, InterruptedException {
@@ -97,7 +99,7 @@ public final class PacketFilter implements TrafficControl {
         boolean opens = access == Access.EVERYONE;
         Set<String> peers = opens ? Set.of() : nodes.peers();
         Rules own = new Rules("", access.name().toLowerCase(Locale.ROOT), TIMEOUT, peers);
-        if (call(address, address, own).equals(NO_FILTER)) {
+        if (call(address, address, own).equals(NO_PROGRAM)) {
             return false;
         }
         if (!opens) {
@@ -116,8 +118,13 @@ public final class PacketFilter implements TrafficControl {
     @Override
     public boolean isRestricted(String address) throws IOException, InterruptedException {
         return file.packetFilter()
-                && !probe(address).equals(NO_FILTER)
+                && !probe(address).equals(NO_PROGRAM)
                 && balancersAt(address).words().contains("rules=present");
+    }
+
+    @Override
+    public boolean filters(String address) {
+        return balancers.containsKey(address);
     }
 
     @Override
@@ -136,7 +143,7 @@ public final class PacketFilter implements TrafficControl {
                         ? new Rules("_delay", OPEN, TIMEOUT, Set.of())
                         : new Rules("_delay", "delay", time, nodes.peers());
         if (Parallel.map(file.addresses(), file.nodes().size(), node -> call(node, node, rules))
-                .contains(NO_FILTER)) {
+                .contains(NO_PROGRAM)) {
             throw new IOException("a node has no packet filter");
         }
     }
@@ -145,12 +152,12 @@ public final class PacketFilter implements TrafficControl {
     public boolean countProbes(String address, Duration lifetime)
             throws IOException, InterruptedException {
         return !call(address, address, new Rules(COUNT, "count", lifetime, Set.of()))
-                .equals(NO_FILTER);
+                .equals(NO_PROGRAM);
     }
 
     public boolean hasCountedProbe(String address) throws IOException, InterruptedException {
         return !call(address, address, new Rules(COUNT, "counted", TIMEOUT, Set.of()))
-                .equals(NO_FILTER);
+                .equals(NO_PROGRAM);
     }
 
     public void endCount(String address) throws IOException, InterruptedException {
@@ -165,11 +172,11 @@ public final class PacketFilter implements TrafficControl {
         }
     }
 
-    /** Returns the program that would filter, or {@link #NO_FILTER}. */
+    /** Returns the program that would filter, or {@link #NO_PROGRAM}. */
     private String probe(String node) throws IOException, InterruptedException {
         List<String> words =
                 List.of(call(node, node, new Rules("", "probe", TIMEOUT, Set.of())).split(" ", -1));
-        if (!words.get(0).equals(NO_FILTER)) {
+        if (!words.get(0).equals(NO_PROGRAM)) {
             balancers.put(node, new Balancers(words));
         }
         probed.add(node);
@@ -192,7 +199,7 @@ public final class PacketFilter implements TrafficControl {
             throws IOException, InterruptedException {
         Optional<Network> network = nodes.network(node);
         if (network.isEmpty()) {
-            return NO_FILTER;
+            return NO_PROGRAM;
         }
         Member server = member(address);
         Map<String, String> variables = new LinkedHashMap<>();
@@ -237,15 +244,37 @@ public final class PacketFilter implements TrafficControl {
     }
 
     @Override
-    public boolean sendLater(String address, String request)
-            throws IOException, InterruptedException {
-        return new RequestTimer(nodes.shell(address), address).set(request);
+    public boolean sendLater(String address, Timer timer) throws IOException, InterruptedException {
+        return new RequestTimer(nodes.shell(address), address).set(timer);
+    }
+
+    @Override
+    public List<Finding> obstacles() throws InterruptedException {
+        List<Finding> findings = new ArrayList<>();
+        for (String address : file.addresses()) {
+            try {
+                if (nodes.network(address).isPresent() && probe(address).equals(NO_PROGRAM)) {
+                    findings.add(
+                            TrafficControl.noFilter(
+                                    address,
+                                    "the driver can use neither nftables nor iptables",
+                                    nodes.remedy(address)));
+                }
+            } catch (IOException e) {
+                findings.add(
+                        TrafficControl.noFilter(
+                                address,
+                                "the packet filter cannot be tried (%s)".formatted(e.getMessage()),
+                                nodes.remedy(address)));
+            }
+        }
+        return findings;
     }
 
     @Override
     public List<String> describe() throws InterruptedException {
         if (!file.packetFilter()) {
-            return List.of("Without packet-filter: true in the file, " + COST);
+            return List.of("With packet-filter: false, " + RISK + ".");
         }
         List<String> notes = new ArrayList<>();
         for (String address : file.addresses()) {
@@ -254,9 +283,9 @@ public final class PacketFilter implements TrafficControl {
                 int port = member(address).port();
                 long seconds = TIMEOUT.toSeconds();
                 notes.add(
-                        program.equals(NO_FILTER)
-                                ? "No packet filter is available for %s, so %s To prevent that, install nftables or iptables, and allow sudo."
-                                        .formatted(address, COST)
+                        program.equals(NO_PROGRAM)
+                                ? "No packet filter is available for %s, so %s. To prevent that, %s."
+                                        .formatted(address, RISK, nodes.remedy(address))
                                 : ROUTINE
                                         + "%s rules named catamaran_%d refuse its clients at the ports %d and %d, except applications on this machine and HTTP clients on the servers' hosts. They expire %d s after the driver has died. packet-filter: false turns them off."
                                                 .formatted(
@@ -264,8 +293,8 @@ public final class PacketFilter implements TrafficControl {
                 notes.addAll(balancersAt(address).describe(address));
             } catch (IOException e) {
                 notes.add(
-                        "The packet filter of %s cannot be tried (%s). Without one, %s"
-                                .formatted(address, e.getMessage(), COST));
+                        "The packet filter of %s cannot be tried (%s). Without one, %s."
+                                .formatted(address, e.getMessage(), RISK));
             }
         }
         notes.addAll(

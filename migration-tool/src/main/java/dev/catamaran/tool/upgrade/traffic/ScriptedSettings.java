@@ -1,6 +1,6 @@
 package dev.catamaran.tool.upgrade.traffic;
 
-import dev.catamaran.tool.upgrade.platform.Resources;
+import dev.catamaran.tool.upgrade.process.Resources;
 import dev.catamaran.tool.upgrade.settings.SecuritySettings;
 import dev.catamaran.tool.upgrade.settings.SettingsControl;
 import dev.catamaran.tool.upgrade.settings.TemporarySetting;

@@ -2,7 +2,7 @@
 # Keeps callers away from a Nacos server, in an nftables table or iptables chains of its own. The rules
 # only ever refuse or drop, and expire by themselves. Prints the program that it used, or "none".
 #
-#   action       who may call: everyone, peers, only_peers, http_peers, driver, starting or isolated
+#   action       who may call: everyone, peers, only_peers, read_only, http_peers, driver, starting or isolated
 #                delay drops clients' naming writes, which TCP then sends again
 #                proxy keeps this machine's proxies from the server, which may run elsewhere
 #                probe changes nothing, and also prints the load balancers and its own rules that it sees
@@ -20,6 +20,7 @@
 #   proxy_users  the ids of the users that run proxies here
 #   seconds      the lifetime of the rules
 #   pid          a process whose network namespace gets the rules; empty for this one
+#   entered      set if this shell is in that namespace already
 set -euo pipefail
 PATH=$PATH:/usr/sbin:/sbin
 grpc=$((port + 1000)) between=$((port + 1001))
@@ -35,7 +36,7 @@ privileged() {
     local program
     program=$(command -v "$1") || return
     set -- "$program" "${@:2}"
-    [ -z "$pid" ] || set -- nsenter --target "$pid" --net "$@"
+    [[ -z $pid || -n ${entered:-} ]] || set -- nsenter --target "$pid" --net "$@"
     if [ "$EUID" = 0 ]; then "$@"; else sudo -n "$@"; fi
 }
 
@@ -55,6 +56,18 @@ probe_rules() {
     for one in $probe_ports; do rule in return from="$1" port="$one"; done
 }
 
+# Applications may share the address of the driver or of a server, so writes are told by their text.
+read_only_rules() {
+    local one
+    for one in v1/auth/login v1/auth/users/login v3/auth/user/login v1/core/ v3/admin/core/ops/ v1/ns/raft/ \
+        v1/ns/distro/ v1/ns/service/status; do
+        rule in return port="$port" text="POST $context/$one"
+    done
+    rule in return port="$port" text="PUT $context/v1/ns/distro/"
+    for one in POST PUT DELETE PATCH; do rule in reject port="$port" text="$one /"; done
+    rule in reject port=$grpc
+}
+
 fence_rules() {
     local one
     if [ "$action" = isolated ]; then
@@ -66,16 +79,17 @@ fence_rules() {
         done
         rule in reject port=$between
     fi
+    [ "$action" != read_only ] || read_only_rules
     # the clients of a floating address have no other server to try
     [ -z "$own_address" ] || rule in return not-to="$own_address"
     for one in $driver; do rule in return from="$one"; done
     for one in $(probe_sources); do probe_rules "$one"; done
     rule in return loopback port="$port"
-    [[ $action = *peers ]] || rule in reject port="$port"
+    [[ $action = *peers || $action = read_only ]] || rule in reject port="$port"
     for one in $peers; do rule in return from="$one" port="$port"; done
     [[ $action != http_peers && $action != starting ]] || rule in reject port=$between syn
     for one in "$port" $grpc; do
-        if [ "$action" = only_peers ]; then rule in reject port="$one"; else rule in reject port="$one" syn; fi
+        if [[ $action = *only* ]]; then rule in reject port="$one"; else rule in reject port="$one" syn; fi
     done
 }
 

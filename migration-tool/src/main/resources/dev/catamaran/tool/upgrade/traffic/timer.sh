@@ -1,13 +1,14 @@
 # shellcheck shell=bash disable=SC2154
-# Sends one HTTP request to the local server after a delay, whatever becomes of the driver.
-# It needs only bash, and the request with its token is in no file and no argument.
+# Sends HTTP requests to a server after a delay, whatever becomes of the driver.
+# It needs only bash, and the requests with their token are in no file and no argument.
 #
-#   action      set, which replaces the earlier timer, or status
-#   request     the whole request; empty to cancel
+#   action      set, which replaces the earlier timer of this purpose, or status
+#   purpose     a word that tells one server's timers apart
+#   requests    the whole requests, each followed by a form feed; empty to cancel
 #   host port   the server
 #   seconds     the delay
 set -eu
-name=catamaran-timer-$host-$port
+name=catamaran-timer-$purpose-$host-$port
 
 timers() {
     local file first
@@ -19,13 +20,15 @@ timers() {
 }
 
 send_later() {
-    local status
+    local request status
     sleep "$seconds"
-    for _ in {1..30}; do
-        { printf %s "$request" >&3 && read -rt 5 _ status _ <&3; } 3<>"/dev/tcp/$host/$port" &&
-            [ "$status" = 200 ] && return
-        sleep 1
-    done
+    while IFS= read -rd $'\f' request; do
+        for _ in {1..30}; do
+            { printf %s "$request" >&3 && read -rt 5 _ status _ <&3; } 3<>"/dev/tcp/$host/$port" &&
+                [ "$status" = 200 ] && break
+            sleep 1
+        done
+    done < <(printf %s "$requests")
 }
 
 if [ "$action" = status ]; then
@@ -34,8 +37,8 @@ if [ "$action" = status ]; then
     exit
 fi
 earlier=$(timers)
-if [ -n "$request" ]; then
-    export request host port seconds
+if [ -n "$requests" ]; then
+    export requests host port seconds
     # job control gives the timer a process group of its own
     set -m
     (trap '' HUP && exec -a "$name" bash -c "$(declare -f send_later); send_later") >/dev/null 2>&1 &

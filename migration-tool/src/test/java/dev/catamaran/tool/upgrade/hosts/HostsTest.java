@@ -97,7 +97,7 @@ class HostsTest {
 
     @Test
     void onlyAFileThatAsksForThePacketFilterGetsIt() throws Exception {
-        assertThat(UpgradeFileReader.parse("u", text(HEALTHY)).packetFilter()).isFalse();
+        assertThat(UpgradeFileReader.parse("u", text(HEALTHY)).packetFilter()).isTrue();
         assertThat(
                         UpgradeFileReader.parse("u", text(HEALTHY) + "packet-filter: Off")
                                 .packetFilter())

@@ -2,7 +2,7 @@ package dev.catamaran.tool.upgrade.hosts;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.catamaran.tool.upgrade.platform.Resources;
+import dev.catamaran.tool.upgrade.process.Resources;
 import dev.catamaran.tool.upgrade.traffic.Bash;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.catamaran.tool.home.ServerJar;
 import dev.catamaran.tool.upgrade.container.FakeContainer;
-import dev.catamaran.tool.upgrade.platform.Resources;
+import dev.catamaran.tool.upgrade.process.Resources;
 import java.io.IOException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;

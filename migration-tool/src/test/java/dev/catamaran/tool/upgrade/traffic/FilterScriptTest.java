@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs {@code filter.sh} between two network namespaces that have no route out. Needs root. */
 @Tag("slow")
@@ -233,6 +234,32 @@ class FilterScriptTest {
         assertThat(LOCAL.run("ip netns exec " + server + " nft list ruleset"))
                 .contains("operators")
                 .doesNotContain("catamaran");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"iptables-restore", "nft"})
+    void aReadOnlyServerTakesNoWriteFromTheAddressOfTheDriverOrAPeer(String hidden)
+            throws Exception {
+        assumeTrue(!LOCAL.run("command -v iptables; true").isEmpty(), "needs iptables");
+        filter(hidden, "read_only", 60);
+        String script =
+                """
+                for from in 2 3; do
+                    ip route replace 10.43.0.1 dev eth0 src 10.43.0.$from
+                    for call in 'GET /nacos/v1/ns/instance/list' 'POST /nacos/v1/auth/login' \\
+                        'POST /nacos/v1/ns/instance' 'DELETE /nacos/v3/admin/cs/config'; do
+                        exec 3<>/dev/tcp/10.43.0.1/8848
+                        echo "$call HTTP/1.1" >&3
+                        read -rt 0.3 <&3; (($? > 128)) && echo open || echo reset
+                    done
+                done
+                """;
+
+        assertThat(shellIn(callers).run(script).lines())
+                .containsExactly(
+                        "open", "open", "reset", "reset", "open", "open", "reset", "reset");
+        assertThat(refused())
+                .containsOnly("client:8848", "client:9848", "peer:9848", "driver:9848");
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.sun.net.httpserver.HttpServer;
 import dev.catamaran.tool.live.ServerAddress;
 import dev.catamaran.tool.live.nacos.ServerCall;
+import dev.catamaran.tool.upgrade.TrafficControl;
 import dev.catamaran.tool.upgrade.process.CommandProcess;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -52,11 +53,11 @@ class RequestTimerTest {
         server.stop(0);
     }
 
-    private RequestTimer timer(int seconds) {
-        return new RequestTimer(
-                Bash.of(CommandProcess.WITHOUT_JOB, List.of("bash", "-s")),
-                address,
-                Duration.ofSeconds(seconds));
+    private boolean set(int seconds, String... requests) throws Exception {
+        return new RequestTimer(Bash.of(CommandProcess.WITHOUT_JOB, List.of("bash", "-s")), address)
+                .set(
+                        new TrafficControl.Timer(
+                                "test", Duration.ofSeconds(seconds), List.of(requests)));
     }
 
     private String request(String token) throws IOException {
@@ -75,25 +76,29 @@ class RequestTimerTest {
             }
         }
         found.removeIf(
-                line -> !line.startsWith("catamaran-timer-" + address.replace(':', '-') + "\0"));
+                line ->
+                        !line.startsWith(
+                                "catamaran-timer-test-" + address.replace(':', '-') + "\0"));
         return found;
     }
 
     @Test
-    void theLatestRequestIsRepeatedUntilTheServerTakesIt() throws Exception {
-        assertThat(timer(60).set(request("replaced"))).isTrue();
-        timer(1).set(request("it's $(text)"));
+    void theLatestRequestsAreRepeatedInOrderUntilTheServerTakesThem() throws Exception {
+        assertThat(set(60, request("replaced"))).isTrue();
+        set(1, request("it's $(text)"), request("second"));
         await().atMost(Duration.ofSeconds(30)).until(() -> timerArguments().isEmpty());
         assertThat(received)
-                .hasSize(2)
-                .containsOnly("PUT /nacos/switch?value=true Bearer it's $(text)");
+                .containsExactly(
+                        "PUT /nacos/switch?value=true Bearer it's $(text)",
+                        "PUT /nacos/switch?value=true Bearer it's $(text)",
+                        "PUT /nacos/switch?value=true Bearer second");
     }
 
     @Test
     void aTimerShowsNoTokenAndCanBeCancelled() throws Exception {
-        timer(60).set(request("s3cret"));
+        set(60, request("s3cret"));
         assertThat(timerArguments()).isNotEmpty().noneMatch(line -> line.contains("s3cret"));
-        timer(60).set("");
+        set(60);
         await().until(() -> timerArguments().isEmpty());
         assertThat(received).isEmpty();
     }

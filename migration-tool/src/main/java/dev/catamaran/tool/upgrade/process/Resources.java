@@ -1,4 +1,4 @@
-package dev.catamaran.tool.upgrade.platform;
+package dev.catamaran.tool.upgrade.process;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;

@@ -1,0 +1,118 @@
+package dev.catamaran.tool.upgrade.restart;
+
+import dev.catamaran.tool.live.Parallel;
+import dev.catamaran.tool.upgrade.ContentClient;
+import dev.catamaran.tool.upgrade.ContentClient.StoredConfig;
+import dev.catamaran.tool.upgrade.Mark;
+import dev.catamaran.tool.upgrade.Observer;
+import dev.catamaran.tool.upgrade.Saved;
+import dev.catamaran.tool.upgrade.StepFailedException;
+import dev.catamaran.tool.upgrade.plan.Baseline;
+import dev.catamaran.tool.upgrade.plan.Software;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Reads configs from a started server as a client does. A server lists its configs from the
+ * database, but serves them from files, which it can lack.
+ */
+final class ConfigReads {
+
+    /** A server hears of a new config within seconds, and may refuse logins in its first five. */
+    private static final Duration LIMIT = Duration.ofSeconds(10);
+
+    private static final int MAX_REPAIRS = 2;
+
+    /** Leaves out what the old server does not serve either, such as a name that Nacos refuses. */
+    static final Action SAMPLE = Action.unlessStopped("sample-configs", ConfigReads::sample);
+
+    static final Action READ = Action.always("read-configs", ConfigReads::read);
+
+    private ConfigReads() {}
+
+    private static void sample(Restart restart) throws IOException {
+        ContentClient client = restart.cluster().content();
+        for (String node : restart.facts().cluster().where(one -> !one.runs(Software.NONE))) {
+            // a server that is restarted because it serves nothing must not empty the sample
+            if (!node.equals(restart.node()) || restart.observer().file().way().hasOutage()) {
+                try {
+                    List<StoredConfig> served = new ArrayList<>(client.sample(node));
+                    served.removeAll(client.unserved(node, served));
+                    restart.job().store().save(Saved.SERVED, served.toArray(StoredConfig[]::new));
+                    return;
+                } catch (IOException e) {
+                    restart.job()
+                            .store()
+                            .log(
+                                    "no sample of configs from %s: %s"
+                                            .formatted(node, e.getMessage()));
+                }
+            }
+        }
+    }
+
+    private static void read(Restart restart)
+            throws IOException, StepFailedException, InterruptedException {
+        Observer observer = restart.observer();
+        ContentClient client = restart.cluster().content();
+        Optional<List<StoredConfig>> saved = restart.job().store().read(Saved.SERVED).map(List::of);
+        List<StoredConfig> sample =
+                saved.isPresent()
+                        ? saved.get()
+                        : observer.retry(
+                                "the configs of " + restart.node(),
+                                () -> client.sample(restart.node()));
+        List<String> nodes =
+                restart.facts().stopsAllServers() ? observer.addresses() : List.of(restart.node());
+        Map<String, List<StoredConfig>> unserved = new TreeMap<>();
+        nodes.forEach(node -> unserved.put(node, sample));
+        Observer.Check served =
+                () -> {
+                    Parallel.map(
+                                    List.copyOf(unserved.keySet()),
+                                    nodes.size(),
+                                    node ->
+                                            Map.entry(
+                                                    node,
+                                                    client.unserved(
+                                                            node,
+                                                            unserved.getOrDefault(node, sample))))
+                            .forEach(node -> unserved.put(node.getKey(), node.getValue()));
+                    unserved.values().removeIf(List::isEmpty);
+                    return unserved.entrySet().stream()
+                            .map(
+                                    node ->
+                                            "%s does not serve %d of %d configs that clients could read before: %s"
+                                                    .formatted(
+                                                            node.getKey(),
+                                                            node.getValue().size(),
+                                                            sample.size(),
+                                                            Baseline.some(
+                                                                    node.getValue().stream()
+                                                                            .map(StoredConfig::key)
+                                                                            .toList())))
+                            .toList();
+                };
+        List<String> problems = observer.poll("the configs to be served", LIMIT, served);
+        if (problems.isEmpty()) {
+            return;
+        }
+        if (DerbyLeaderMove.isNeeded(observer.state())
+                && restart.job().number(Mark.REPAIRS) < MAX_REPAIRS) {
+            throw new StepFailedException.RestartNeeded(
+                    String.join("\n", problems), List.copyOf(unserved.keySet()));
+        }
+        if (restart.facts().goesBack()) {
+            restart.gate().content(restart.step()).recordDifferences(restart.node(), problems);
+            return;
+        }
+        throw new StepFailedException(
+                "clients would not get their configs. Read logs/config-dump.log of these servers",
+                problems);
+    }
+}

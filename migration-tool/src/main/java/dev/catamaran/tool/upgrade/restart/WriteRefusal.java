@@ -1,0 +1,46 @@
+package dev.catamaran.tool.upgrade.restart;
+
+import dev.catamaran.tool.upgrade.StepFailedException;
+import dev.catamaran.tool.upgrade.TrafficControl;
+import dev.catamaran.tool.upgrade.TrafficControl.Timer;
+import java.time.Duration;
+
+/**
+ * Has a server of 1.x or 2.x answer HTTP writes of instances with 503, by Nacos's switch {@code
+ * limitedUrlMap}. The refusal ends with the server's process, or else by a timer.
+ */
+record WriteRefusal(Restart restart, String node) {
+
+    static final Duration LIMIT = TrafficControl.TIMEOUT.minusSeconds(5);
+
+    /** Returns false, and refuses nothing, if no timer could end the refusal. */
+    boolean begin() throws StepFailedException, InterruptedException {
+        return restart.observer()
+                .retry(
+                        node + " to refuse writes",
+                        LIMIT,
+                        () -> {
+                            boolean endsByItself =
+                                    restart.context()
+                                            .timers()
+                                            .set(node, restart.client().timerToAcceptWrites(node));
+                            if (endsByItself) {
+                                restart.client().refuseWrites(node, true);
+                            }
+                            return endsByItself;
+                        });
+    }
+
+    void end() throws StepFailedException, InterruptedException {
+        restart.observer()
+                .retry(
+                        node + " to take writes",
+                        LIMIT,
+                        () -> {
+                            restart.client().refuseWrites(node, false);
+                            return restart.context()
+                                    .timers()
+                                    .set(node, Timer.cancelling(Timer.WRITES));
+                        });
+    }
+}

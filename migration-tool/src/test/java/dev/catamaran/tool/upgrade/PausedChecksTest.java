@@ -1,0 +1,88 @@
+package dev.catamaran.tool.upgrade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.catamaran.tool.upgrade.driver.Driver.Outcome;
+import dev.catamaran.tool.upgrade.driver.Driver.Result;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What the pause of Nacos's expiry and health checks must not cause. */
+class PausedChecksTest {
+
+    private static Simulation cluster(String release) {
+        Simulation run =
+                release.startsWith("1.")
+                        ? new Simulation(1)
+                        : SwapTest.cluster(1, release, "2.5.1");
+        run.cluster.dropsCalls = false;
+        return run;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1.4.6, true", "1.4.6, false", "2.2.3, true", "2.4.3, true"})
+    void theChecksRunAgainFiveMinutesAfterAKill(String release, boolean nodesRunTimers) {
+        boolean killed = true;
+        for (int change = 0; killed; change += 7) {
+            Simulation run = cluster(release);
+            SimulatedCluster cluster = run.cluster;
+            cluster.restarts.nodesRunTimers = nodesRunTimers;
+            killed = run.isKilledAt(change, run::upgrade);
+            for (int second = 0; second < 300; second += 10) {
+                cluster.advance(10_000);
+            }
+
+            assertThat(cluster.storedChecks).as("change %d", change).isTrue();
+            assertThat(cluster.machines)
+                    .as("change %d", change)
+                    .allMatch(one -> one.checks || !cluster.answers(one));
+            assertThat(cluster.violations).as("change %d", change).isEmpty();
+        }
+    }
+
+    @Test
+    void aLivingDriverKeepsThePauseThroughALongRestartAndLeavesNoTimer() {
+        Simulation run = cluster("2.4.3");
+        SimulatedCluster cluster = run.cluster;
+        cluster.hook =
+                what -> {
+                    if (what.startsWith("after stop-old")) {
+                        for (int second = 0; second < 600; second += 2) {
+                            cluster.advance(2_000);
+                        }
+                    }
+                };
+
+        SwapTest.assertEnds(run, run.upgrade(), Outcome.UPGRADED, "2.5.1", "slow stops");
+        assertThat(cluster.restarts.hasTimers()).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anInstanceThatComesBackIsRemovedUnlessItSendsHeartbeats(boolean sendsHeartbeats) {
+        Simulation run = cluster("2.4.3");
+        SimulatedCluster cluster = run.cluster;
+        run.until = Optional.of("roll-1");
+        run.cluster.hook =
+                what -> {
+                    if (what.startsWith("after start-new")) {
+                        cluster.ephemeral.add("deployed");
+                        cluster.advance(2_000);
+                        cluster.ephemeral.remove("deployed");
+                        cluster.advance(2_000);
+                        cluster.ephemeral.add("deployed");
+                    }
+                };
+        if (!sendsHeartbeats) {
+            cluster.restarts.silent.add("deployed");
+        }
+
+        Result result = run.upgrade();
+
+        assertThat(result.outcome()).as(result.message()).isEqualTo(Outcome.PAUSED);
+        assertThat(cluster.ephemeral.contains("deployed")).isEqualTo(sendsHeartbeats);
+    }
+}
