@@ -271,9 +271,10 @@ PROPERTIES
     if [ "$logins" = file ]; then
         sed -i 's/^\(nacos.core.auth.enabled\)=false/\1=true/' "$conf/application.properties"
     fi
-    # from 2.2.1 on, logins need these, and the archive has none
+    # from 1.4.5 and 2.2.1 on, logins need these, and the archive has none
     sed -i "s/^\\(nacos.core.auth.plugin.nacos.token.secret.key=\\)\\s*$/\\1${secret}/
         s/^\\(nacos.core.auth.server.identity.\\(key\\|value\\)=\\)\\s*$/\\1${identity}/" "$conf/application.properties"
+    [ -z "$secret" ] || sed -i 's/^#\(nacos.core.auth.default.token.secret.key=\)/\1/' "$conf/application.properties"
     chroot "$root" chown -R nacos:nacos /opt/nacos
     [ "$start" = unit ] || return 0
     cat >"$root/etc/systemd/system/nacos.service" <<UNIT
@@ -548,7 +549,7 @@ up() {
         fail "aged=yes needs a cluster of Nacos 2.x with start=unit"
     [ -n "$java17" ] || java17=$(dirname "$(dirname "$(realpath "$(command -v java)")")")
     secret='' identity=''
-    if [ "$logins" != off ] && [[ $nacos = *-2.* ]]; then
+    if [ "$logins" != off ] && [[ $nacos = *-@(2.*|1.4.[5-9].*) ]]; then
         secret=SecretKey012345678901234567890123456789012345678901234567890123456789 identity=serverIdentity
     fi
     [ "$mode" = cluster ] || HOSTS=1

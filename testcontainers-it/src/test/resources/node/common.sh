@@ -63,8 +63,8 @@ server_variables() {
     local setting options=${CATAMARAN_IT_JAVA_OPTIONS:-}
     for setting in $1; do options+=" -D$setting"; done
     printf '%s\n' JVM_XMS=256m JVM_XMX=512m JVM_XMN=128m NACOS_AUTH_ENABLE=true ${options:+"JAVA_OPT=${options# }"}
-    # from 2.2.1 on, logins need these, and the image has none
-    [[ $from = @(1.*|2.[01].*) ]] || printf '%s\n' NACOS_AUTH_IDENTITY_KEY=serverIdentity NACOS_AUTH_IDENTITY_VALUE=security \
+    # from 1.4.5 and 2.2.1 on, logins need these, and the image has none
+    [[ $from = @(1.3.*|1.4.[0-4]|2.[01].*) ]] || printf '%s\n' NACOS_AUTH_IDENTITY_KEY=serverIdentity NACOS_AUTH_IDENTITY_VALUE=security \
         NACOS_AUTH_TOKEN=SecretKey012345678901234567890123456789012345678901234567890123456789
     # the workload edits instances through the admin routes of v1
     [[ $from != 3.* ]] || printf '%s\n' NACOS_CORE_API_COMPATIBILITY_{ADMIN,CONSOLE}_ENABLED=true
