@@ -118,7 +118,8 @@ public interface TrafficControl {
                         "your own commands have no packet filter",
                         "write a file with catamaran upgrade init --ssh, --compose or"
                                 + " --statefulset. Or keep clients away yourself with the hooks"
-                                + " before-node and after-node"));
+                                + " before-node and after-node, and add packet-filter: false to the"
+                                + " file"));
     }
 
     /** The finding for a server without a packet filter. */

@@ -43,6 +43,7 @@ public final class ScenarioRun {
     private record Stage(Outcome outcome, String hanging, String release, boolean withFaults) {}
 
     UnaryOperator<Platform> plantedBug = platform -> platform;
+Set<String> accepted = Set.of();
 
     private final Scenario scenario;
     private final Path folder;
@@ -210,6 +211,7 @@ public final class ScenarioRun {
         }
         operator = new Simulation(cluster, "anna");
         operator.file = Optional.of(file);
+operator.accepted = accepted;
         processes = new SimulatedProcesses(cluster, setup, scenario);
         processes.adopt();
         processes.write();

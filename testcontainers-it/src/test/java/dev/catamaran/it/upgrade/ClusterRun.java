@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.catamaran.history.instances.Recording;
+import dev.catamaran.it.report.UpgradePlatform;
 import dev.catamaran.it.report.Witness;
 import dev.catamaran.it.server.NacosClient;
 import dev.catamaran.it.upgrade.Observation.Kind;
@@ -311,6 +312,7 @@ abstract class ClusterRun {
         if (row.has("argo")) {
             command.add("--accept=gitops");
         }
+        
         return command;
     }
 
@@ -329,6 +331,10 @@ abstract class ClusterRun {
         boolean kills = row.has("kill") && !row.isOffline();
         if (kills) {
             killDriver();
+        }
+        if (row.has("dead-driver")) {
+            driver.killWhen(output -> output.contains("holding pushes"), "upgrade", FILE, "--yes");
+            new LostJournal(this).assertInstancesExpire(Duration.ofSeconds(290));
         }
         if (row.has(LostJournal.OPTION)) {
             loseJournal(LostJournal.SECOND_STOP, command.toArray(String[]::new));

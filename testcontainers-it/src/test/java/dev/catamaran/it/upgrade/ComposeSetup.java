@@ -67,6 +67,22 @@ final class ComposeSetup extends ContainerSetup {
         return output;
     }
 
+    /** With {@code no-sudo}, the driver runs as a user who has only the group docker. */
+    @Override
+    ProcessBuilder asDriver(Path release, List<String> arguments) {
+        if (!row.has("no-sudo")) {
+            return super.asDriver(release, arguments);
+        }
+        String script =
+                "chown -R nobody . %s && chmod a+rx ~ && exec setpriv --reuid=nobody --regid=docker --clear-groups \"$@\""
+                        .formatted(release);
+        return asOperator(
+                Stream.concat(
+                                Stream.of("sh", "-c", script, "sh", release + "/bin/catamaran"),
+                                arguments.stream())
+                        .toList());
+    }
+
     @Override
     void afterUpgrade() throws IOException {
         if (row.has("final-files")) {

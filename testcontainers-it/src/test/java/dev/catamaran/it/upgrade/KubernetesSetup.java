@@ -1,6 +1,7 @@
 package dev.catamaran.it.upgrade;
 
 import static dev.catamaran.it.upgrade.DriverCli.FILE;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
@@ -17,6 +18,8 @@ import java.util.stream.Stream;
 
 /** A StatefulSet or Deployment, started by {@code node/kubernetes.sh}. */
 final class KubernetesSetup extends ContainerSetup {
+
+    private static final String OPERATOR = "operator-kubeconfig";
     static final String PODS = "kubectl get pods -o 'custom-columns=:metadata.name,:metadata.uid'";
 
     /** The image of Nacos 3.x prints its secrets, and the driver has not started these pods. */
@@ -116,6 +119,9 @@ final class KubernetesSetup extends ContainerSetup {
     /** The other rows end as the files of earlier releases do. */
     @Override
     void init(String target) throws IOException {
+        if (row.has("admin-role")) {
+            becomeNamespaceAdmin();
+        }
         super.init(target);
         if (!row.has("handover")) {
             Path file = driver.folder().resolve(FILE);
@@ -135,7 +141,49 @@ final class KubernetesSetup extends ContainerSetup {
     }
 
     @Override
+    ProcessBuilder asDriver(Path release, List<String> arguments) {
+        Path account = folder.resolve(OPERATOR);
+        if (!Files.exists(account)) {
+            return super.asDriver(release, arguments);
+        }
+        return asOperator(
+                Stream.concat(
+                                Stream.of(
+                                        "env", "KUBECONFIG=" + account, release + "/bin/catamaran"),
+                                arguments.stream())
+                        .toList());
+    }
+
+    /** From now on, the driver runs with no more than the namespace's role admin. */
+    private void becomeNamespaceAdmin() throws IOException {
+        node.shell(
+                """
+                kubectl create serviceaccount operator
+                kubectl create rolebinding operator --clusterrole=admin --serviceaccount=default:operator
+                token=$(kubectl create token operator --duration=5h)
+                cp "$KUBECONFIG" %1$s
+                export KUBECONFIG=%1$s
+                kubectl config set-credentials operator --token="$token"
+                kubectl config set-context --current --user=operator
+                """
+                        .formatted(folder.resolve(OPERATOR)));
+    }
+
+    /** The check must refuse, and print a grant that a cluster administrator can run as it is. */
+    private void followTheGrant() throws IOException {
+        String output = driver.expect(3, "upgrade", "check", FILE).text();
+        Matcher grant =
+                Pattern.compile("no-packet-filter(?s:.*?)administrator run: (.*?)\\. To go on")
+                        .matcher(output);
+        assertThat(grant.find()).as("the check prints a grant").isTrue();
+        note(node.shell(grant.group(1)));
+    }
+
+    @Override
     void beforeUpgrade() throws IOException {
+        if (row.has("admin-role")) {
+            followTheGrant();
+        }
         if (row.has("faults") && row.isSingle()) {
             refuseALostImageAndATightQuota();
         } else if (row.has("faults")) {

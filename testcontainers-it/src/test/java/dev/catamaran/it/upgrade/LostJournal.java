@@ -20,7 +20,7 @@ record LostJournal(ClusterRun run) {
         if (run instanceof HostsSetup) {
             takeARestartOver();
         }
-        assertInstancesExpire();
+        assertInstancesExpire(Duration.ofSeconds(60));
     }
 
     private void takeARestartOver() throws IOException {
@@ -61,8 +61,8 @@ record LostJournal(ClusterRun run) {
     }
 
     /** Each server owns one of the consecutive addresses, and must expire it. */
-    private void assertInstancesExpire() throws IOException {
-        String release = run.row.last();
+    void assertInstancesExpire(Duration limit) throws IOException {
+        String release = run.row.has("dead-driver") ? run.row.from() : run.row.last();
         String server = run.servers().get(0);
         String route =
                 release.startsWith("3.") ? "/nacos/v3/client/ns/instance" : "/nacos/v1/ns/instance";
@@ -77,7 +77,7 @@ record LostJournal(ClusterRun run) {
                 .until(() -> run.curl(server, list, get).contains("127.99.0."));
         long from = System.currentTimeMillis();
         await("the expiry of instances without heartbeats")
-                .atMost(Duration.ofSeconds(60))
+                .atMost(limit)
                 .pollInterval(Duration.ofSeconds(1))
                 .until(() -> !run.curl(server, list, get).contains("127.99.0."));
         run.note(

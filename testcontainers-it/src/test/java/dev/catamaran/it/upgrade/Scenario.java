@@ -29,7 +29,7 @@ public record Scenario(
     static final String SELECTION = "catamaran.it.scenarios";
 
     private static final String COMMON_OPTIONS =
-            "stock|heavy|http-only|no-miss|paused-job|paused-by-0.[34].0|killed-in-0.[45].0|lost-journal|secure|small|no-filter|default-settle|check|doctor|hooks|kill|failing|via=.+";
+            "stock|heavy|http-only|no-miss|paused-job|paused-by-0.[34].0|killed-in-0.[45].0|lost-journal|dead-driver|secure|small|no-filter|default-settle|check|doctor|hooks|kill|failing|via=.+";
     private static final String HOST_OPTIONS =
             "aged|hardened|old-bash|old-file|faults|aftermath|same-database|new-secrets|interrupted|restart|(servers|logins|start|storage|timezone|filter|earlier|nginx|access)=.+";
 
@@ -38,9 +38,10 @@ public record Scenario(
                 switch (setup) {
                     case "hosts-in-place", "hosts-separate" -> HOST_OPTIONS;
                     case "docker" -> "final-files|example=hosts";
-                    case "compose" -> "final-files|handover|example=cluster-(hostname|embedded)";
+                    case "compose" ->
+                            "final-files|handover|no-sudo|example=cluster-(hostname|embedded)";
                     case "kubernetes" ->
-                            "final-files|handover|argo|faults|cluster-ip|hostile|ordered|no-claims|storage=derby|example=(quick-start|deployment|actuator|operator)";
+                            "final-files|handover|admin-role|argo|faults|cluster-ip|hostile|ordered|no-claims|storage=derby|example=(quick-start|deployment|actuator|operator)";
                     case "commands" -> "";
                     default -> throw new IllegalArgumentException(id + ": unknown set-up " + setup);
                 };

@@ -215,6 +215,7 @@ final class Workload {
             untilAcknowledged(
                     () -> writer.register("first-write", "127.20.0.1", STORE_PORT, Map.of()));
         }
+        UncheckedInstances.register(servers);
         await("the consumer to see every instance")
                 .atMost(START_LIMIT)
                 .until(() -> missingAtConsumer().isEmpty());
@@ -664,6 +665,10 @@ final class Workload {
                     lacking.computeIfAbsent(instance.ip(), ip -> new ArrayList<>())
                             .add(server.address() + " (still lists it)");
                 }
+            }
+            for (String ip : UncheckedInstances.wrongAt(server)) {
+                lacking.computeIfAbsent(ip, same -> new ArrayList<>())
+                        .add(server.address() + " (has another health)");
             }
             for (Instance instance : written) {
                 if (!found.contains(instance)) {

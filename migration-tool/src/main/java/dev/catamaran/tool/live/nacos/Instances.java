@@ -128,12 +128,9 @@ public record Instances(Transport transport, ServerKind kind) {
         return withFields("PUT", adminPath(), instance, instance.enabled());
     }
 
-    /** The request that sets the health of an instance whose cluster has no health checker. */
+    /** The request that sets the health of an instance without a health checker on Nacos 1.x. */
     public ServerCall healthUpdate(InstanceRecord instance) {
-        return call(
-                        "PUT",
-                        kind.isV3() ? "/v3/admin/ns/health/instance" : "/v1/ns/health/instance",
-                        instance)
+        return call("PUT", "/v1/ns/health/instance", instance)
                 .inQuery("healthy", Boolean.toString(instance.healthy()));
     }
 

@@ -169,8 +169,9 @@ public record UpgradeCheck(Observer observer, Platform platform) {
     static List<Finding> missingFilters(
             UpgradeFile file, PlatformInspector platform, Set<String> accepted)
             throws InterruptedException {
-        boolean isTurnedOff = file.deployment().isPresent() && !file.packetFilter();
-        return file.way().hasOutage() || isTurnedOff || accepted.contains(TrafficControl.NO_FILTER)
+        return file.way().hasOutage()
+                        || !file.packetFilter()
+                        || accepted.contains(TrafficControl.NO_FILTER)
                 ? List.of()
                 : platform.traffic().obstacles();
     }
@@ -296,7 +297,9 @@ public record UpgradeCheck(Observer observer, Platform platform) {
         String note =
                 "Clients on a server's own machine pass its packet filter, and can get incomplete"
                         + " lists in the server's first seconds: %s.";
-        return local.isEmpty() || !observer.file().packetFilter()
+        return local.isEmpty()
+                        || !observer.file().packetFilter()
+                        || observer.file().deployment().isEmpty()
                 ? List.of()
                 : List.of(
                         CheckResult.CALLERS

@@ -129,9 +129,8 @@ public final class UpgradeFileReader {
                 deployment.map(one -> one.withPlugins(plugins)),
                 way,
                 via(keys.get("via"), deployment),
-                keys.containsKey("packet-filter")
-                        ? filterSwitch(keys.get("packet-filter"), deployment)
-                        : deployment.isPresent(),
+                !keys.containsKey("packet-filter")
+                        || filterSwitch(keys.get("packet-filter"), deployment),
                 filterSwitch(keys.get("delay-writes"), deployment),
                 then,
                 rateLimit(keys.get("rate-limit")),

@@ -31,6 +31,7 @@ import dev.catamaran.tool.upgrade.RestartClient;
 import dev.catamaran.tool.upgrade.TrafficControl;
 import dev.catamaran.tool.upgrade.TrafficControl.Timer;
 import dev.catamaran.tool.upgrade.plan.ClientMove;
+import dev.catamaran.tool.upgrade.plan.Software;
 import dev.catamaran.tool.upgrade.process.CommandProcess;
 import dev.catamaran.tool.upgrade.traffic.Bash;
 import dev.catamaran.tool.upgrade.traffic.RequestTimer;
@@ -303,12 +304,21 @@ record HttpRestartClient(
 
     @Override
     public void setHealth(String address, List<InstanceRecord> instances) throws IOException {
-        InstanceWriter writer = InstanceWriter.asAdmin(nodes.apply(address));
+        NodeReader node = nodes.apply(address);
+        // The call for health fails on Nacos 2.2 and 2.5, where a registration sets it. Nacos 1.x
+        // ignores the health of a repeated registration, and with authentication it refuses
+        // the call for health even to its admin.
+        boolean isNacos1 = !instances.isEmpty() && node.read().runs(Software.NACOS_1);
+        InstanceWriter writer =
+                isNacos1
+                        ? new InstanceWriter(node, at -> at::askAsPeer)
+                        : InstanceWriter.asAdmin(node);
         Parallel.map(
                 instances,
                 PARALLEL,
                 instance -> {
-                    writer.write(Instances::healthUpdate, instance);
+                    writer.write(
+                            isNacos1 ? Instances::healthUpdate : Instances::registration, instance);
                     return instance;
                 });
     }

@@ -53,7 +53,10 @@ final class ClientAccess implements Hold {
 
     private static void closeBeforeStop(Restart restart)
             throws StepFailedException, InterruptedException {
-        if (!restart.barrier().restrict(restart.node(), Access.PEERS) && needsFilter(restart)) {
+        // a container that has already stopped has no network to filter
+        if (!restart.barrier().restrict(restart.node(), Access.PEERS)
+                && needsFilter(restart)
+                && restart.resumedAt() == Stage.SERVING) {
             refuse(
                     restart,
                     List.of(

@@ -8,9 +8,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.yaml.snakeyaml.Yaml;
 import tools.jackson.databind.JsonNode;
@@ -45,6 +47,7 @@ final class FakeEngine implements FakePrograms.Program {
     String unhealthyImage = "";
 
     private final Map<String, FakeVolume> volumes = new HashMap<>();
+    private final Set<String> filterContainers = new HashSet<>();
     private final FakeImages images;
     private int serial;
 
@@ -148,7 +151,7 @@ final class FakeEngine implements FakePrograms.Program {
                 switch (command.get(0)) {
                     case "docker" -> docker(command, input);
                     case "sh" -> script(command, input);
-                    case "bash" -> filter(input.lines().limit(10).toList());
+
                     default -> throw new AssertionError(command);
                 };
         return out.getBytes(UTF_8);
@@ -207,6 +210,12 @@ final class FakeEngine implements FakePrograms.Program {
             case "image" -> command.contains("--format") ? imageId(last(command)) : "[{}]";
             case "diff", "logs" -> "";
             case "exec" -> {
+                if (command.get(4).startsWith("catamaran-filter-")) {
+                    if (!filterContainers.contains(command.get(4))) {
+                        throw new IOException("No such container: " + command.get(4));
+                    }
+                    yield filter(input.lines().limit(11).toList());
+                }
                 // the answer of timer.sh
                 running(command.get(3));
                 yield "running";
@@ -239,6 +248,11 @@ final class FakeEngine implements FakePrograms.Program {
     }
 
     private String runOnce(List<String> command, String input) throws IOException {
+        if (command.contains("--cap-add=NET_ADMIN")) {
+            running(option(command, "--network=container:(.*)"));
+            filterContainers.add(option(command, "--name=(.*)"));
+            return "";
+        }
         if (command.contains("schema")) {
             running(option(command, "--network=container:(.*)"));
             return images.schema(command);

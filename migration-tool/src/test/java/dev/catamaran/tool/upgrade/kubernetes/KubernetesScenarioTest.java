@@ -1,5 +1,7 @@
 package dev.catamaran.tool.upgrade.kubernetes;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.catamaran.tool.upgrade.Handover;
@@ -169,6 +171,7 @@ class KubernetesScenarioTest extends ScenarioContract {
     @ParameterizedTest
     @EnumSource(names = {"FORWARD", "RESTART"})
     void aReadinessGateOpensWithoutAPacketFilter(Direction direction) throws Exception {
+accepted = Set.of(TrafficControl.NO_FILTER);
         passesWith(
                 api -> {
                     api.hasReadinessGate = true;
@@ -180,6 +183,7 @@ class KubernetesScenarioTest extends ScenarioContract {
 
     @Test
     void withoutAPacketFilterThePauseBeginsAfterThePreStopHook() throws Exception {
+accepted = Set.of(TrafficControl.NO_FILTER);
         passesWith(
                 api -> {
                     api.preStopLooks = 20;
@@ -352,6 +356,7 @@ class KubernetesScenarioTest extends ScenarioContract {
     @ParameterizedTest
     @CsvSource({"count, has no nftables", "counted, the kubelet's probes"})
     void goesOnWithoutAFilterThatDoesNotWork(String action, String reason) throws Exception {
+accepted = Set.of(TrafficControl.NO_FILTER);
         passesWith(
                 api -> {
                     api.filterAnswersNone = Set.of(action);
@@ -387,8 +392,12 @@ class KubernetesScenarioTest extends ScenarioContract {
     }
 
     @Test
-    void aStagedUpgradeNeedsNoPacketFilter() throws Exception {
-        passesWith(api -> api.allowsEphemeralContainers = false, Way.STAGED, Direction.FORWARD);
+    void aStagedUpgradeWithoutAPacketFilterNeedsConsent() throws Exception {
+Consumer<FakeKubernetes> noFilter = api -> api.allowsEphemeralContainers = false;
+assertThatThrownBy(() -> passesWith(noFilter, Way.STAGED, Direction.FORWARD)).hasMessageContainingAll("the upgrade cannot begin", "pods/ephemeralcontainers");
+
+accepted = Set.of(TrafficControl.NO_FILTER);
+passesWith(noFilter, Way.STAGED, Direction.FORWARD);
     }
 
     @Test

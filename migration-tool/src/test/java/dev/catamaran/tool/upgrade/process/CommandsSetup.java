@@ -8,6 +8,8 @@ import dev.catamaran.tool.upgrade.Platform;
 import dev.catamaran.tool.upgrade.PlatformInspector;
 import dev.catamaran.tool.upgrade.ScenarioRun;
 import dev.catamaran.tool.upgrade.Setup;
+import dev.catamaran.tool.upgrade.Setup.Data;
+import dev.catamaran.tool.upgrade.Setup.Server;
 import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.file.Example;
@@ -81,7 +83,7 @@ record CommandsSetup(ScenarioRun run) implements Setup {
                         .text(HOSTS.stream().map(host -> new Member(host, 8848)).toList(), "/nacos")
                         .replace("[ssh, -T,", "[sh, ssh.sh,");
         assertThat(text).doesNotContain("[ssh");
-        return text;
+        return text + "packet-filter: false\n";
     }
 
     /** This platform starts its programs itself. */
