@@ -217,7 +217,9 @@ class DoctorIT {
     @Test
     void theDoctorNamesAClockThatIsOff() throws Exception {
         Optional<Path> library = clockLibrary();
-        assumeTrue(library.isPresent(), "the package faketime is not installed");
+        assumeTrue(
+                Boolean.getBoolean("require.programs") || library.isPresent(),
+                "the package faketime is not installed");
         LaunchSpec right = Distribution.here().server();
         Path java =
                 Files.writeString(

@@ -2,6 +2,7 @@ package dev.catamaran.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.catamaran.it.StoredFiles.Home;
 import dev.catamaran.it.report.InSuite;
@@ -154,6 +155,8 @@ class ReleasedFilesIT {
 
     @Test
     void schemaAcceptsTheTablesThatItAddedAndGoesOnFromThem() throws Exception {
+        assumeTrue(
+                Boolean.getBoolean("require.programs") || MariaDb.isInstalled(), "needs MariaDB");
         try (MariaDb database = MariaDb.start()) {
             Path home = folder.resolve("home");
             Files.write(

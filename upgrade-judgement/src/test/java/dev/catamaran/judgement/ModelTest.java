@@ -38,7 +38,7 @@ class ModelTest {
     void needsSpin() {
         for (String tool : List.of("spin", "gcc", "bash")) {
             assumeTrue(
-                    onPath(tool),
+                    Boolean.getBoolean("require.programs") || onPath(tool),
                     "THE MODEL IS NOT CHECKED: no "
                             + tool
                             + " on the PATH. On Debian: apt-get install spin gcc");

@@ -33,7 +33,9 @@ class MysqlProberTest {
 
     @Test
     void goesByTheLoginAndTheStatement() throws Exception {
-        assumeTrue(Files.isExecutable(DAEMON), "MariaDB is not installed");
+        assumeTrue(
+                Boolean.getBoolean("require.programs") || Files.isExecutable(DAEMON),
+                "MariaDB is not installed");
         Path script = data.resolve("init.sql");
         Files.writeString(script, "CREATE USER 'check'@'127.0.0.1' IDENTIFIED BY 'a b&c=d';");
         int port = freePort();
@@ -56,7 +58,9 @@ class MysqlProberTest {
     @Tag("full")
     void speaksTlsToAMySql8ThatRequiresItAndKeepsItsConnection() throws Exception {
         String home = System.getenv("TEST_MYSQL_HOME");
-        assumeTrue(home != null, "TEST_MYSQL_HOME is not set");
+        assumeTrue(
+                Boolean.getBoolean("require.programs") || home != null,
+                "TEST_MYSQL_HOME is not set");
         String daemon = home + "/bin/mysqld";
         String user = "--user=" + System.getProperty("user.name");
         String tables = "--datadir=" + data.resolve("tables");

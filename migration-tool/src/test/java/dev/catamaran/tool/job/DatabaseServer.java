@@ -132,8 +132,7 @@ public final class DatabaseServer implements AutoCloseable {
     public static Optional<DatabaseServer> mysql8(Path folder) throws Exception {
         Path daemon = Path.of(System.getenv().getOrDefault(MYSQL_HOME, ""), "bin", "mysqld");
         if (!Files.isExecutable(daemon)) {
-            System.err.println("SKIPPED: " + MYSQL_HOME + " does not name the home of a MySQL 8");
-            return Optional.empty();
+            return missing("a MySQL 8 in the folder " + MYSQL_HOME);
         }
         List<String> common =
                 List.of(
@@ -177,8 +176,10 @@ public final class DatabaseServer implements AutoCloseable {
     }
 
     private static Optional<DatabaseServer> missing(String what) {
-        System.err.println(
-                "SKIPPED: the journal is not tried against " + what + ": apt-get install " + what);
+        if (Boolean.getBoolean("require.programs")) {
+            throw new AssertionError("this test needs " + what);
+        }
+        System.err.println("SKIPPED: this test needs " + what);
         return Optional.empty();
     }
 

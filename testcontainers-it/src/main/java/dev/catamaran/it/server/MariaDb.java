@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -64,6 +65,11 @@ public final class MariaDb implements AutoCloseable {
         Commands.run(installer, "--no-defaults", data, temporary, user, smallLog, "--skip-test-db");
 
         return serve(workspace, List.of(daemon, "--no-defaults", data, temporary, user, smallLog));
+    }
+
+    /** Whether {@link #start} finds its programs. */
+    public static boolean isInstalled() {
+        return find("mariadb-install-db").isPresent() && find("mariadbd").isPresent();
     }
 
     /** Whether the variable {@value #MYSQL_HOME} names the home of a MySQL 8. */
@@ -140,12 +146,16 @@ public final class MariaDb implements AutoCloseable {
         return started;
     }
 
-    private static String program(String name) throws IOException {
+    private static Optional<Path> find(String name) {
         String path = System.getenv().getOrDefault("PATH", "") + File.pathSeparator + "/usr/sbin";
         return Stream.of(path.split(File.pathSeparator, -1))
                 .map(folder -> Path.of(folder, name))
                 .filter(Files::isExecutable)
-                .findFirst()
+                .findFirst();
+    }
+
+    private static String program(String name) throws IOException {
+        return find(name)
                 .orElseThrow(
                         () ->
                                 new IOException(

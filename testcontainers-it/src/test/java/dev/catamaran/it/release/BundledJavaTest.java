@@ -35,7 +35,9 @@ class BundledJavaTest {
 
     @BeforeEach
     void needsGcc() {
-        assumeTrue(Files.exists(Path.of("/usr/bin/gcc")), "needs gcc");
+        assumeTrue(
+                Boolean.getBoolean("require.programs") || Files.exists(Path.of("/usr/bin/gcc")),
+                "needs gcc");
     }
 
     private String pack(String options, String version, String processor)

@@ -28,7 +28,9 @@ class ImageIT {
     @Test
     void threeContainersServeAndKeepTheirRecordsWhenReplaced() throws Exception {
         assumeTrue(
-                Output.of("sh", "-c", "docker version && docker compose version").exit() == 0,
+                Boolean.getBoolean("require.programs")
+                        || Output.of("sh", "-c", "docker version && docker compose version").exit()
+                                == 0,
                 "needs a Docker engine and Compose");
         try {
             buildImage();

@@ -1,6 +1,7 @@
 package dev.catamaran.it.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.File;
 import java.nio.file.Files;
@@ -39,6 +40,10 @@ class ReleaseCheckTest {
 
     @BeforeEach
     void createTheRepository() throws Exception {
+        assumeTrue(
+                Boolean.getBoolean("require.programs")
+                        || Output.of("sh", "-c", "command -v git").exit() == 0,
+                "needs git");
         Files.writeString(folder.resolve("mvn"), MAVEN);
         Files.writeString(folder.resolve("summary"), "1 tests: 1 passed, 0 failed, 0 not run.");
         String script =

@@ -15,7 +15,9 @@ class Mysql8IT {
 
     @Test
     void theHarnessStartsMysql8AndCreatesADatabase() throws Exception {
-        assumeTrue(MariaDb.hasMysql8(), "MySQL 8 is not installed");
+        assumeTrue(
+                Boolean.getBoolean("require.programs") || MariaDb.hasMysql8(),
+                "MySQL 8 is not installed");
         try (MariaDb database = MariaDb.startMysql8()) {
             assertThat(database.create("nacos_a", "CREATE TABLE a (n INT)").get("db.url.0"))
                     .contains("/nacos_a?");

@@ -40,7 +40,9 @@ class AlteredTableIT {
     void aPlainAlterCanFailAPublish() throws Exception {
         List<SuppliedNacos> supplied = SuppliedNacos.given(1);
         assumeFalse(supplied.isEmpty(), "needs a supplied Nacos 1.x");
-        assumeTrue(MariaDb.hasMysql8(), "MySQL 8 is not installed");
+        assumeTrue(
+                Boolean.getBoolean("require.programs") || MariaDb.hasMysql8(),
+                "MySQL 8 is not installed");
         try (MariaDb database = MariaDb.startMysql8()) {
             SuppliedServer nacos = supplied.get(0).on(database);
             Map<String, String> settings = nacos.settings();

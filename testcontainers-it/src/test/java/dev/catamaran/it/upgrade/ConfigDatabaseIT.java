@@ -72,7 +72,11 @@ class ConfigDatabaseIT {
     @ParameterizedTest
     @ValueSource(strings = {"MariaDB", "MySQL 8"})
     void anOldAndANewServerShareTheExtendedDatabase(String product) throws Exception {
-        assumeTrue(product.equals("MariaDB") || MariaDb.hasMysql8(), "MySQL 8 is not installed");
+        assumeTrue(
+                Boolean.getBoolean("require.programs")
+                        || product.equals("MariaDB")
+                        || MariaDb.hasMysql8(),
+                "MySQL 8 is not installed");
         try (MariaDb database =
                 product.equals("MariaDB") ? MariaDb.start() : MariaDb.startMysql8()) {
             SuppliedServer oldServer = older.on(database);

@@ -27,7 +27,9 @@ class DashboardIT {
 
     @Test
     void showsTheClusterAndTurnsRedWhenSomethingIsWrong() throws IOException {
-        assumeTrue(Browser.isInstalled(), "needs chromium and chromedriver on the PATH");
+        assumeTrue(
+                Boolean.getBoolean("require.programs") || Browser.isInstalled(),
+                "needs chromium and chromedriver on the PATH");
         try (ServerCluster cluster = OurCluster.started(OurCluster.kind());
                 Browser browser = new Browser(Files.createDirectories(evidence))) {
             NacosApi api = cluster.node(0).api();

@@ -19,7 +19,10 @@ class PrivateDatabaseTest {
     /** A starting MariaDB deletes all temporary tables in its tmpdir, also another server's. */
     @Test
     void keepsItsTemporaryTablesInItsOwnFolder(@TempDir Path folder) throws Exception {
-        assumeTrue(Files.isExecutable(Path.of("/usr/sbin/mariadbd")), "no MariaDB");
+        assumeTrue(
+                Boolean.getBoolean("require.programs")
+                        || Files.isExecutable(Path.of("/usr/sbin/mariadbd")),
+                "no MariaDB");
         Path schema = Files.writeString(folder.resolve("schema.sql"), "CREATE TABLE t (id INT);");
         try (Processes processes = new Processes()) {
             PrivateDatabase database =

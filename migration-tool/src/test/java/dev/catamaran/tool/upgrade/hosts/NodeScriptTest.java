@@ -422,7 +422,7 @@ class NodeScriptTest {
 
     @Test
     void ciRunsTheScriptsOnAnOldBash() throws Exception {
-        assumeTrue(Boolean.getBoolean("require.programs"));
+        assumeTrue(Boolean.getBoolean("require.programs") || !BASH.equals("bash"));
         assertThat(bash("bash -c 'echo $BASH_VERSION'").out()).as("TEST_BASH").startsWith("4.");
     }
 

@@ -52,7 +52,8 @@ class FilterScriptTest {
     void start() throws Exception {
         assumeTrue(
                 LOCAL.run("command -v nft && ip netns add " + server + " && echo made; true")
-                        .contains("made"),
+                                .contains("made")
+                        || Boolean.getBoolean("require.programs"),
                 "needs root, iproute2 and nftables");
         listener =
                 new ProcessBuilder(
@@ -191,7 +192,9 @@ class FilterScriptTest {
     @CsvSource({"nftables, iptables-restore", "iptables, nft"})
     void itRefusesOnlyTheRightCallersAndExpires(String program, String hidden) throws Exception {
         assumeTrue(
-                program.equals("nftables") || !LOCAL.run("command -v iptables; true").isEmpty(),
+                Boolean.getBoolean("require.programs")
+                        || program.equals("nftables")
+                        || !LOCAL.run("command -v iptables; true").isEmpty(),
                 "needs iptables");
         assertThat(filter(hidden, "probe", 60)).startsWith(program);
         assertThat(refused()).isEmpty();
