@@ -37,13 +37,15 @@ public final class ConfigMigration implements AutoCloseable {
      *     nobody else has written since
      * @param leaveBehind whether to carry the rest if the target cannot hold some items
      * @param perSecond most writes begun per second; 0 is no limit
+     * @param dryRun whether the caller only wants the plan
      */
     public record Settings(
             String origin,
             Include include,
             OnConflict onConflict,
             boolean leaveBehind,
-            int perSecond) {
+            int perSecond,
+            boolean dryRun) {
 
         /** What the target's history shows as the operator; short enough for Derby's column. */
         String author() {
@@ -95,7 +97,7 @@ public final class ConfigMigration implements AutoCloseable {
                         parts,
                         source,
                         present,
-                        new TargetLimits(target, settings.author()),
+                        new TargetLimits(target, settings.author(), settings.dryRun()),
                         settings.onConflict());
         this.writer =
                 new ConfigWriter(
@@ -111,7 +113,8 @@ public final class ConfigMigration implements AutoCloseable {
     }
 
     /**
-     * Reads both sides and plans; changes nothing. The caller keeps both sides and closes them.
+     * Reads both sides and plans; leaves both as they are. The caller keeps both sides and closes
+     * them.
      *
      * @throws RefusedException if a side cannot be read whole, or the target's database would
      *     refuse a user
@@ -168,11 +171,12 @@ public final class ConfigMigration implements AutoCloseable {
                 namespaces.add(key.namespace());
             }
         }
-        if (encrypted > 0) {
+        if (encrypted > 0 && settings.dryRun()) {
             notes.add(
                     encrypted
-                            + " configs are named cipher-…: the target stores them in plain text"
-                            + " unless it has their encryption plugin");
+                            + " configs are named cipher-…. A dry run cannot test whether the"
+                            + " target encrypts them. The real run tests that first, and refuses"
+                            + " otherwise");
         }
         if (!namespaces.isEmpty()) {
             notes.add(

@@ -19,8 +19,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out, without changing anything, whether a target can hold an item. Limits that depend on
- * the target's settings are probed with requests that store nothing.
+ * Finds out whether a target can hold an item. Limits that depend on the target's settings are
+ * probed with requests that store nothing. Only the {@link EncryptionProbe} writes, so a dry run
+ * leaves it out.
  */
 final class TargetLimits implements ConfigPlan.Target {
 
@@ -42,6 +43,7 @@ final class TargetLimits implements ConfigPlan.Target {
 
     private final ConfigClient client;
     private final ConfigProbes probes;
+    private final @Nullable EncryptionProbe encryption;
     private final ServerKind kind;
     private final int parallel;
     private final Optional<ConfigDatabase> database;
@@ -54,10 +56,11 @@ final class TargetLimits implements ConfigPlan.Target {
     /**
      * @param author the name under which runs from this source write
      */
-    TargetLimits(ConfigServer target, String author) throws IOException {
+    TargetLimits(ConfigServer target, String author, boolean dryRun) throws IOException {
         this.author = author;
         this.client = target.client();
         this.probes = new ConfigProbes(client);
+        this.encryption = dryRun ? null : new EncryptionProbe(client);
         this.kind = client.kind();
         this.parallel = target.parallel();
         this.database = target.database();
@@ -114,6 +117,7 @@ final class TargetLimits implements ConfigPlan.Target {
         if (why.isEmpty() && item instanceof Release release) {
             why = whyNotKey(release.key());
             why = why.isPresent() ? why : whyNotSize(release);
+            why = why.isPresent() || encryption == null ? why : encryption.whyNot(release.key());
         }
         return why.isPresent() ? why : whyNotText(item);
     }

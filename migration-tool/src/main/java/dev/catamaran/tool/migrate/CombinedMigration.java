@@ -61,6 +61,7 @@ public final class CombinedMigration {
         }
         return prepared(
                 "",
+                true,
                 configs -> {
                     MigrationReport checked = check(configs, naming, true);
                     String writes =
@@ -83,6 +84,7 @@ public final class CombinedMigration {
             Report report =
                     prepared(
                             job.id(),
+                            false,
                             configs -> {
                                 // a resumed naming plan knows its own unfinished writes
                                 MigrationReport checked =
@@ -111,7 +113,7 @@ public final class CombinedMigration {
     }
 
     /** Reads both sides, hands the plan to the work, and turns a failure into a verdict. */
-    private Report prepared(String jobId, Work work) {
+    private Report prepared(String jobId, boolean dryRun, Work work) {
         Optional<ConfigReport> configuration = Optional.empty();
         MigrationReport overall;
         Access access = settings.toAccess();
@@ -123,7 +125,7 @@ public final class CombinedMigration {
                                 scope.to(),
                                 access.parallel());
                 ConfigMigration configs =
-                        ConfigMigration.prepare(from, to, configSettings(), progress)) {
+                        ConfigMigration.prepare(from, to, configSettings(dryRun), progress)) {
             try {
                 overall = work.run(configs);
             } finally {
@@ -136,13 +138,14 @@ public final class CombinedMigration {
         return new Report(overall.of(jobId).taking(millis), configuration);
     }
 
-    private ConfigMigration.Settings configSettings() {
+    private ConfigMigration.Settings configSettings(boolean dryRun) {
         return new ConfigMigration.Settings(
                 settings.from().toString(),
                 scope.include(),
                 settings.onConflict(),
                 settings.leaveBehind(),
-                settings.perSecond());
+                settings.perSecond(),
+                dryRun);
     }
 
     private MigrationReport failed(IOException e, String jobId) {

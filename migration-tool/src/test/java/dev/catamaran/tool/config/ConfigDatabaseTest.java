@@ -148,7 +148,7 @@ class ConfigDatabaseTest {
                                 from,
                                 to,
                                 new ConfigMigration.Settings(
-                                        "old", Include.parse("all"), onConflict, false, 0),
+                                        "old", Include.parse("all"), onConflict, false, 0, false),
                                 Progress.SILENT)) {
             if (migration.refusal().isEmpty()) {
                 migration.carryConfigs(() -> {});

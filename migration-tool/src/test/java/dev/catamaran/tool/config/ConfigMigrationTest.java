@@ -26,6 +26,7 @@ class ConfigMigrationTest {
     private Include include = Include.parse("configs,namespaces");
     private String origin = "old";
     private boolean leaveBehind;
+    private boolean dryRun;
     private Runnable afterPlanning = () -> {};
 
     private record Run(Optional<String> refusal, ConfigReport report) {}
@@ -54,10 +55,10 @@ class ConfigMigrationTest {
                                 from,
                                 to,
                                 new ConfigMigration.Settings(
-                                        origin, include, onConflict, leaveBehind, 0),
+                                        origin, include, onConflict, leaveBehind, 0, dryRun),
                                 Progress.SILENT)) {
             afterPlanning.run();
-            if (migration.refusal().isEmpty()) {
+            if (migration.refusal().isEmpty() && !dryRun) {
                 migration.carryConfigs(() -> {});
             }
             return new Run(migration.refusal(), migration.report());
@@ -244,5 +245,40 @@ class ConfigMigrationTest {
         assertThat(run(OnConflict.REFUSE).report().notes())
                 .anyMatch(note -> note.startsWith("users, roles and permissions are left out"));
         assertTargetEqualsSource();
+    }
+
+    @Test
+    void aCipherConfigOrBetaIsWrittenOnlyWhereTheTargetEncryptsIt() throws IOException {
+        Config aes = Config.of(new ConfigKey("dev", "G", "cipher-aes-db"), "hunter2");
+        Beta sm4 = new Beta(new ConfigKey("", "G", "cipher-sm4-db"), "hunter3", "127.0.0.2", "");
+        source.put(aes);
+        source.put(Config.of(sm4.key(), "hunter4"));
+        source.put(sm4);
+
+        Run refused = run(OnConflict.REFUSE);
+        assertThat(refused.refusal().orElseThrow()).contains("cannot hold 3", "--leave-behind");
+        assertThat(refused.report().lost().first())
+                .allSatisfy(line -> assertThat(line).contains("plain text", "encryption plugin"));
+        assertThat(target.configs).isEmpty();
+
+        target.algorithms.add("aes");
+        leaveBehind = true;
+        run(OnConflict.REFUSE);
+        assertThat(target.configs).containsOnlyKeys(APP, DB, aes.key());
+        assertThat(target.betas).containsOnlyKeys(APP);
+
+        target.algorithms.add("sm4");
+        run(OnConflict.REFUSE);
+        assertTargetEqualsSource();
+    }
+
+    @Test
+    void aDryRunWritesNoProbeAndSaysSo() throws IOException {
+        source.put(Config.of(new ConfigKey("", "G", "cipher-aes-db"), "hunter2"));
+        dryRun = true;
+
+        assertThat(run(OnConflict.REFUSE).report().notes())
+                .anyMatch(note -> note.contains("cannot test"));
+        assertThat(target.writes()).isZero();
     }
 }

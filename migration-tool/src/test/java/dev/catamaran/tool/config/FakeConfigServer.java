@@ -11,6 +11,7 @@ import dev.catamaran.tool.model.config.Config;
 import dev.catamaran.tool.model.config.ConfigKey;
 import dev.catamaran.tool.model.config.Item;
 import dev.catamaran.tool.model.config.Namespace;
+import dev.catamaran.tool.model.config.Release;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -46,6 +47,9 @@ public final class FakeConfigServer implements AutoCloseable {
 
     /** What the database makes of a content. */
     UnaryOperator<String> stored = content -> content;
+
+    /** The algorithms of its encryption plugins. */
+    final Set<String> algorithms = new HashSet<>();
 
     /** After so many writes it refuses all others. */
     public int writesLeft = Integer.MAX_VALUE;
@@ -138,6 +142,10 @@ public final class FakeConfigServer implements AutoCloseable {
             case "GET /cs/history" -> ok(Map.of("pageItems", history(key(given))));
             case "GET /cs/configs" -> given.containsKey("search") ? page(given) : read(given);
             case "POST /cs/configs" -> publish(exchange, given);
+            case "DELETE /cs/configs" -> {
+                configs.remove(key(given));
+                yield ok("true");
+            }
             default -> new Answer(404, "");
         };
     }
@@ -206,7 +214,15 @@ public final class FakeConfigServer implements AutoCloseable {
                                             beta.appName())));
         }
         Config config = configs.get(key(given));
-        return ok(config == null ? "" : json(config));
+        if (config == null) {
+            return ok("");
+        }
+        boolean encrypted =
+                algorithms.stream()
+                        .anyMatch(name -> config.key().dataId().startsWith("cipher-" + name + "-"));
+        Map<String, String> json = new HashMap<>(json(config));
+        json.put("md5", encrypted ? Release.md5Of("encrypted " + config.content()) : config.md5());
+        return ok(json);
     }
 
     private Map<String, String> json(Config config) {

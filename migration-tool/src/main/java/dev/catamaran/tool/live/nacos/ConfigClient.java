@@ -185,6 +185,24 @@ public final class ConfigClient {
         return false;
     }
 
+    /**
+     * Whether the server stores a config under this key in encrypted form. It publishes one there,
+     * and deletes it again.
+     */
+    public boolean encrypts(ConfigKey unused) throws IOException {
+        Config probe = Config.of(unused, "catamaran probe");
+        publish(probe);
+        try {
+            JsonNode json = server.call(detail(unused)).json();
+            JsonNode config = isV3 ? json.path("data") : json;
+            // the MD5 is that of the stored text
+            return text(config, "content").equals(probe.content())
+                    && !List.of("", probe.md5()).contains(text(config, "md5"));
+        } finally {
+            delete(unused);
+        }
+    }
+
     private ServerCall detail(ConfigKey key) {
         return isV3 ? call("GET", "", key) : call("GET", "", key).with("show", "all");
     }
