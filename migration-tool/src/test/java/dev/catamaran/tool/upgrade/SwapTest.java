@@ -431,6 +431,19 @@ class SwapTest {
     }
 
     @Test
+    void aRollTo32WithoutAnAccessLogNeedsConsentButASingleServerDoesNot() {
+        Simulation roll = cluster(1, "3.1.1", "3.2.2");
+        assertThat(roll.upgrade().message())
+                .contains("no access log", "nacos-api-legacy-adapter", "--accept clients-cut-off");
+        roll.accepted = Set.of("clients-cut-off");
+        assertThat(roll.upgrade().outcome()).isEqualTo(Outcome.UPGRADED);
+
+        Simulation single = new Simulation(new SimulatedCluster(1, 1), "anna");
+        single.cluster.swaps.begin("3.1.1", "3.2.2");
+        assertThat(single.upgrade().outcome()).isEqualTo(Outcome.UPGRADED);
+    }
+
+    @Test
     void anotherDatabaseNeedsItsColumnsAndABackupAndIsNeverAltered() {
         Simulation simulation = cluster(1, "2.2.3", "2.5.2");
         simulation.cluster.extensions = new Extensions(Optional.of("kingbase"), false, List.of());

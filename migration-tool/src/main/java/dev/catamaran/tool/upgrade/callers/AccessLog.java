@@ -28,11 +28,17 @@ import java.util.stream.Stream;
  * The recent calls in the servers' access logs, without those of peers, browsers and Catamaran.
  *
  * @param gaps why some nodes' logs tell little or nothing, and the remedy
+ * @param covered how far back the logs of all nodes reach; zero if that is unknown
  */
-public record AccessLog(List<LoggedCall> calls, List<String> gaps) {
-    public static final AccessLog NONE = new AccessLog(List.of(), List.of());
+public record AccessLog(List<LoggedCall> calls, List<String> gaps, Duration covered) {
+    public static final AccessLog NONE = new AccessLog(List.of(), List.of(), Duration.ZERO);
 
     private static final Duration MAX_AGE = Duration.ofDays(7);
+
+    /** Includes the nightly jobs, and the deployments of a working day even after a weekend. */
+    private static final Duration ENOUGH = Duration.ofDays(3);
+
+    private static final String SINCE = "since\t";
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("dd/MMM/yyyy:HH:mm:ss Z", Locale.US);
 
@@ -46,10 +52,10 @@ public record AccessLog(List<LoggedCall> calls, List<String> gaps) {
             List<String> nodes, Source source, LongSupplier clockMs, Consumer<String> log)
             throws InterruptedException {
         long beganMs = clockMs.getAsLong();
-        Instant oldest = Instant.ofEpochMilli(beganMs).minus(MAX_AGE);
+        Instant now = Instant.ofEpochMilli(beganMs);
         List<AccessLog> logs;
         try {
-            logs = Parallel.map(nodes, nodes.size(), node -> readNode(node, source, oldest));
+            logs = Parallel.map(nodes, nodes.size(), node -> readNode(node, source, now));
         } catch (IOException interrupted) {
             Thread.interrupted();
             throw new InterruptedException(interrupted.getMessage());
@@ -71,29 +77,68 @@ public record AccessLog(List<LoggedCall> calls, List<String> gaps) {
                                 at.size() > 1 && at.equals(nodes)
                                         ? "at every server, " + gap
                                         : "at %s, %s".formatted(String.join(", ", at), gap)));
-        return new AccessLog(calls, gaps);
+        return new AccessLog(
+                calls,
+                gaps,
+                logs.stream()
+                        .map(AccessLog::covered)
+                        .min(Duration::compareTo)
+                        .orElse(Duration.ZERO));
     }
 
-    private static AccessLog readNode(String node, Source source, Instant oldest)
+    private static AccessLog readNode(String node, Source source, Instant now)
             throws InterruptedException {
         List<String> lines;
         try {
             lines = source.reduce(node).lines().toList();
         } catch (IOException e) {
             String gap = "the access log cannot be read (" + e.getMessage() + ")";
-            return new AccessLog(List.of(), List.of(gap));
+            return new AccessLog(List.of(), List.of(gap), Duration.ZERO);
         }
         List<LoggedCall> calls =
                 lines.stream()
                         .flatMap(AccessLog::parseCall)
-                        .filter(call -> call.lastSeen().filter(oldest::isAfter).isEmpty())
+                        .filter(
+                                call ->
+                                        call.lastSeen()
+                                                .filter(now.minus(MAX_AGE)::isAfter)
+                                                .isEmpty())
                         .toList();
         String end =
                 lines.stream()
                         .filter(line -> line.matches("(end|none)\t.*"))
                         .findFirst()
                         .orElse("");
-        return new AccessLog(calls, gap(end).stream().toList());
+        return new AccessLog(calls, gap(end).stream().toList(), covered(lines, now));
+    }
+
+    private static Duration covered(List<String> lines, Instant now) {
+        try {
+            return lines.stream()
+                    .filter(line -> line.startsWith(SINCE))
+                    .map(line -> TIME.parse(line.substring(SINCE.length()), Instant::from))
+                    .filter(now::isAfter)
+                    .map(since -> Duration.between(since, now))
+                    .findFirst()
+                    .orElse(Duration.ZERO);
+        } catch (DateTimeParseException withoutTimes) {
+            return Duration.ZERO;
+        }
+    }
+
+    /** Why a script that calls only now and then may be missing from these calls. */
+    public Optional<String> whyScriptsMayBeMissing() {
+        if (!gaps.isEmpty()) {
+            return Optional.of(String.join("; ", gaps));
+        }
+        return covered.compareTo(ENOUGH) >= 0
+                ? Optional.empty()
+                : Optional.of(
+                        "the access log of a server shows only the last %d h %d min, and %d days are needed"
+                                .formatted(
+                                        covered.toHours(),
+                                        covered.toMinutesPart(),
+                                        ENOUGH.toDays()));
     }
 
     /**

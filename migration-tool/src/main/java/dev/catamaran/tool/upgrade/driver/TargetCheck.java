@@ -7,7 +7,9 @@ import dev.catamaran.tool.model.config.ContentKey;
 import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.release.UpgradePolicy;
 import dev.catamaran.tool.upgrade.PlatformInspector;
+import dev.catamaran.tool.upgrade.callers.AccessLog;
 import dev.catamaran.tool.upgrade.file.TargetPlugins;
+import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
 import dev.catamaran.tool.upgrade.plan.Client;
 import dev.catamaran.tool.upgrade.plan.Finding;
@@ -85,11 +87,15 @@ final class TargetCheck {
         return !targets.isEmpty() && targets.get(targets.size() - 1).hasAdapter();
     }
 
-    CheckResult run(Optional<List<Client>> clients, Collection<ContentKey> content)
+    CheckResult run(
+            Optional<List<Client>> clients, AccessLog log, Way way, Collection<ContentKey> content)
             throws InterruptedException {
         CheckResult result = CheckResult.of(findings);
         for (TargetNeeds target : targets) {
-            CheckResult ofClients = target.ofClients(clients);
+            // a cluster's second job is always a roll
+            boolean hasRollback = way.hasOutage() && (!isCluster || target.equals(targets.get(0)));
+            CheckResult ofClients =
+                    target.ofClients(clients, log.whyScriptsMayBeMissing(), hasRollback);
             List<Finding> found = new ArrayList<>(ofClients.findings());
             target.ofLdap(known.extensions()).ifPresent(found::add);
             target.ofAgents(content).ifPresent(found::add);

@@ -145,7 +145,13 @@ public record UpgradeCheck(Observer observer, Platform platform) {
         if (healthy) {
             result = result.and(security(targets, accepted));
             TargetCheck needs = readTargets(cluster, result, targets, accepted);
-            result = result.and(needs.run(listed, store.items().keySet()));
+            result =
+                    result.and(
+                            needs.run(
+                                    listed,
+                                    accessLog,
+                                    observer.file().way(),
+                                    store.items().keySet()));
             ImpactCheck impact =
                     new ImpactCheck(
                             observer.cluster().usage(), cluster, accepted, needs.hasAdapter());

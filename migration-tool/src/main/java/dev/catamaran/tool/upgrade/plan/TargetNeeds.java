@@ -23,8 +23,14 @@ public record TargetNeeds(MemberVersion from, MemberVersion to, List<String> plu
         return Plugins.contains(plugins, Plugins.LEGACY_ADAPTER);
     }
 
-    /** Judges the clients; they are absent if they could not be listed. */
-    public CheckResult ofClients(Optional<List<Client>> clients) {
+    /**
+     * Judges the clients; they are absent if they could not be listed.
+     *
+     * @param blindness why the access logs may lack a script's calls
+     * @param hasRollback whether the upgrade can be rolled back once it has ended
+     */
+    public CheckResult ofClients(
+            Optional<List<Client>> clients, Optional<String> blindness, boolean hasRollback) {
         if (hasAdapter()
                 || NacosReleases.servesHttpClients(to)
                 || !NacosReleases.servesHttpClients(from)) {
@@ -32,6 +38,16 @@ public record TargetNeeds(MemberVersion from, MemberVersion to, List<String> plu
         }
         List<Client> overHttp =
                 clients.orElse(List.of()).stream().filter(client -> !client.grpc()).toList();
+        if (clients.isPresent() && overHttp.isEmpty() && blindness.isPresent() && !hasRollback) {
+            return CheckResult.of(
+                    new Finding(
+                            "",
+                            CUT_OFF,
+                            "Nacos %s has no v1 or v2 HTTP API, and the upgrade cannot be rolled back once it has ended. Scripts that use that API would fail only then, and cannot be seen: %s"
+                                    .formatted(to, blindness.get()),
+                            "add the jar of %s to %s in the upgrade file. If no script or application uses that API, add --accept %s"
+                                    .formatted(Plugins.LEGACY_ADAPTER, key, CUT_OFF)));
+        }
         if (clients.isPresent() && overHttp.isEmpty()) {
             return CheckResult.ofNotes(
                     List.of(

@@ -4,6 +4,7 @@
 # Output, separated by tabs:
 #   call METHOD PATH QUERY STATUS AGENT TIME ADDRESSES COUNT
 #   tokenless ADDRESS AGENT
+#   since TIME-OF-THE-FIRST-LINE
 #   end  LINES-UNDERSTOOD LINES-WITH-AN-AGENT
 BEGIN {
     OFS = "\t"
@@ -31,6 +32,8 @@ function userAgent(text) {
     if (!match(text, /[ "](Catamaran|Nacos-[A-Za-z#+-]+(:v?[0-9.]+|:catamaran)?|[A-Za-z][A-Za-z_-]*\/v?[0-9][0-9.]*)/)) return ""
     return substr(found(1, text), 2, 60)
 }
+
+function timeIn(text) { return found(match(text, /[0-9][0-9]\/[A-Z][a-z][a-z]\/[0-9:]+ [-+][0-9]+/), text) }
 
 function addressIn(text,    one) {
     one = found(match(text, /[ "]([0-9]+\.[0-9]+\.[0-9]+\.[0-9]+|[0-9a-f]*:[0-9a-f]*:[0-9a-f]*:[0-9a-f:]+)/), text)
@@ -99,6 +102,9 @@ function remember(shape, call,    slot) {
     while (length(addresses[call]) > ADDRESS_CHARS) addresses[call] = substr(addresses[call], index(addresses[call], " ") + 1)
 }
 
+since == "" && NR <= 4 { since = timeIn($0) }
+NR <= 2 && /^oldest / { next }
+
 # match() is slow in GNU awk, so it is kept away from the long URLs.
 match($0, /(GET|HEAD|OPTIONS|POST|PUT|PATCH|DELETE) \//) {
     before = " " substr($0, 1, RSTART - 1)
@@ -143,8 +149,9 @@ END {
     for (call in tokenless) print "tokenless", call
     for (call in latest) {
         split(call, fields, OFS)
-        time = found(match(latest[call], /[0-9][0-9]\/[A-Z][a-z][a-z]\/[0-9:]+ [-+][0-9]+/), latest[call])
+        time = timeIn(latest[call])
         if (withAgent || isClientCall(fields[2], fields[3])) print "call", call, time, addresses[call], counts[call]
     }
+    print "since", since
     print "end", understood + 0, withAgent + 0
 }

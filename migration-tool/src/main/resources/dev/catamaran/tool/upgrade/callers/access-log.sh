@@ -48,6 +48,7 @@ grep --version 2>/dev/null | grep -q GNU || window=$((window / 8))
 ulimit -v 200000 2>/dev/null
 # Periodic calls fill most of a log. A short stretch shows them all, which leaves time to look for rare ones.
 {
-  recent "$window" | periodic -v | tail -c $((window / 32))
+  # The oldest lines tell how far back the log reaches, unless tail cuts them off too.
+  { recent "$window" 2>/dev/null | sed 's/^/oldest /; 2q'; recent "$window" | periodic -v; } | tail -c $((window / 32))
   recent $((window / 128)) | periodic
 } | awk "$program"

@@ -302,4 +302,28 @@ class AccessLogTest {
                                 Set.of("127.0.0.6")))
                 .containsExactly(sdk, listener);
     }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLogVouchesForScriptsOnlyIfItReachesBackDaysAtEveryServer(boolean busyBox)
+            throws Exception {
+        String beat = line("PUT /nacos/v1/ns/instance/beat", 200, " Nacos-Java-Client:v1.4.1 -");
+        assertThat(read(busyBox, beat).whyScriptsMayBeMissing().orElseThrow()).contains("3 days");
+        String young = output;
+
+        root = Files.createDirectory(root.resolve("second"));
+        file("access_log.2024-12-29.log", beat.replace("02/Jan/2025", "29/Dec/2024"));
+        assertThat(read(busyBox, beat).whyScriptsMayBeMissing()).isEmpty();
+
+        for (String other :
+                List.of(young, "none\tcontainer", output.replaceFirst("since\t.*", "since\t"))) {
+            AccessLog both =
+                    AccessLog.read(
+                            List.of("a:1", "b:1"),
+                            node -> node.equals("a:1") ? output : other,
+                            NOW::toEpochMilli,
+                            line -> {});
+            assertThat(both.whyScriptsMayBeMissing()).as(other).isPresent();
+        }
+    }
 }

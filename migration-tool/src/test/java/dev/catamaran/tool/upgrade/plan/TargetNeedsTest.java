@@ -22,12 +22,45 @@ class TargetNeedsTest {
 
     @Test
     void clientsThatCannotBeListedBlockOnlyWhereRoutesGo() {
-        assertThat(needs("3.1.1", "3.2.2").ofClients(Optional.empty()).findings())
+        assertThat(
+                        needs("3.1.1", "3.2.2")
+                                .ofClients(Optional.empty(), Optional.empty(), false)
+                                .findings())
                 .extracting(Finding::check)
                 .containsExactly("clients-cut-off");
-        assertThat(needs("3.1.1", "3.2.2").ofClients(Optional.of(List.of())).findings()).isEmpty();
-        assertThat(needs("2.5.2", "3.1.1").ofClients(Optional.empty()).findings()).isEmpty();
-        assertThat(needs("3.2.2", "3.2.4").ofClients(Optional.empty()).findings()).isEmpty();
+        assertThat(
+                        needs("3.1.1", "3.2.2")
+                                .ofClients(Optional.of(List.of()), Optional.empty(), false)
+                                .findings())
+                .isEmpty();
+        assertThat(
+                        needs("2.5.2", "3.1.1")
+                                .ofClients(Optional.empty(), Optional.empty(), false)
+                                .findings())
+                .isEmpty();
+        assertThat(
+                        needs("3.2.2", "3.2.4")
+                                .ofClients(Optional.empty(), Optional.empty(), false)
+                                .findings())
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "2.5.2, 3.2.4, other.jar, false, 1",
+        "2.5.2, 3.2.4, other.jar, true, 0",
+        "2.5.2, 3.2.4, nacos-api-legacy-adapter-3.2.0.jar, false, 0",
+        "2.5.2, 3.1.1, other.jar, false, 0",
+        "3.2.2, 3.2.4, other.jar, false, 0"
+    })
+    void unseenScriptsBlockOnlyWhereTheyWouldBeCutOffForGood(
+            String from, String to, String jar, boolean hasRollback, int findings) {
+        assertThat(
+                        needs(from, to, "plugins/" + jar)
+                                .ofClients(
+                                        Optional.of(List.of()), Optional.of("no log"), hasRollback)
+                                .findings())
+                .hasSize(findings);
     }
 
     @Test

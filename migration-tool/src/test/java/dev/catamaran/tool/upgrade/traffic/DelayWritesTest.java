@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.catamaran.tool.upgrade.callers.AccessLog;
 import dev.catamaran.tool.upgrade.callers.LoggedCall;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,7 +36,8 @@ class DelayWritesTest {
                                                 agent,
                                                 Optional.empty(),
                                                 1)),
-                                List.of()));
+                                List.of(),
+                                Duration.ZERO));
         assertThat(lines).contains("delay-writes: " + on);
         assertThat(lines.contains(agent)).isEqualTo(!on);
     }
