@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade.callers;
 
+import dev.catamaran.tool.live.nacos.replay.ReadRequest;
 import dev.catamaran.tool.upgrade.plan.Client;
 import java.time.Instant;
 import java.util.Collection;
@@ -72,6 +73,16 @@ public record LoggedCall(
                         .max(Comparator.naturalOrder())
                         .map(time -> ", last seen " + time)
                         .orElse("");
+    }
+
+    /**
+     * Whether the caller may read any field of the answer. The Java SDK reads only those that every
+     * release has. In a log without user agents, only a subscription tells an SDK from a script.
+     */
+    public boolean mayReadAnyField() {
+        return userAgent.isEmpty()
+                ? !parameters.containsKey(ReadRequest.SUBSCRIBER)
+                : !userAgent.startsWith("Nacos-Java-Client");
     }
 
     public Client client() {

@@ -15,8 +15,16 @@ import java.util.TreeMap;
 public record ReadSample(List<Read> reads) {
     static final int LIMIT = 150;
 
-    /** A request, and its callers in words. */
-    public record Read(ReadRequest request, String callers) {}
+    /**
+     * A request, and its callers in words.
+     *
+     * @param fieldReaders those of them that may read any field of the answer; empty for none
+     */
+    public record Read(ReadRequest request, String callers, String fieldReaders) {
+        public Read(ReadRequest request, String callers) {
+            this(request, callers, "");
+        }
+    }
 
     /**
      * Takes turns among routes, namespaces and parameter names, so that a rare form is included.
@@ -37,10 +45,21 @@ public record ReadSample(List<Read> reads) {
             LoggedCall call = same.get(0);
             Set<String> names = call.parameters().keySet();
             String subscriber = request.parameters().getOrDefault(ReadRequest.SUBSCRIBER, "");
+            List<LoggedCall> readers = same.stream().filter(LoggedCall::mayReadAnyField).toList();
             List<Object> form =
-                    List.of(call.path(), call.namespace(), names, call.status(), subscriber);
+                    List.of(
+                            call.path(),
+                            call.namespace(),
+                            names,
+                            call.status(),
+                            subscriber,
+                            readers.isEmpty());
             rounds.computeIfAbsent(taken.merge(form, 1, Integer::sum), any -> new ArrayList<>())
-                    .add(new Read(request, "called by " + LoggedCall.describeCallers(same)));
+                    .add(
+                            new Read(
+                                    request,
+                                    "called by " + LoggedCall.describeCallers(same),
+                                    LoggedCall.describeCallers(readers)));
         }
         return new ReadSample(rounds.values().stream().flatMap(List::stream).limit(LIMIT).toList());
     }

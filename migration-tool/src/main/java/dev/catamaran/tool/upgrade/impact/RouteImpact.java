@@ -131,7 +131,7 @@ record RouteImpact(String from, String to, Usage usage, Set<String> named) {
                 .toList();
     }
 
-    /** No log shows which fields a caller reads, so a changed field is only a note. */
+    /** Only a note, because the trial finds out whether these very calls lose a field. */
     private Optional<String> changedFields(String route, List<LoggedCall> calls) {
         List<String> fields =
                 new GeneratedDifferences(from, to, usage.hasAdapter())

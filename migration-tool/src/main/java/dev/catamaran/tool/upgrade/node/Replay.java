@@ -108,7 +108,11 @@ public final class Replay {
     }
 
     /** What the trial is asked in place of a read, and the MD5 that it must answer with. */
-    private record Comparison(Read read, Answer recorded, ReadRequest request, String md5) {}
+    private record Comparison(Read read, Answer recorded, ReadRequest request, String md5) {
+        boolean hasSamePath() {
+            return request.path().equals(read.request().path());
+        }
+    }
 
     private final Ticker ticker;
     private final List<Read> stored;
@@ -287,7 +291,9 @@ public final class Replay {
         // the trial may just lack what such a read names
         for (Comparison one : List.copyOf(differing.keySet())) {
             Answer answer = Answer.of(trial, one.request());
-            if (one.request().namesRecord() && answer.hasRoute()) {
+            if (one.request().namesRecord()
+                    && answer.hasRoute()
+                    && lostFields(one, answer).isEmpty()) {
                 differing.remove(one);
                 if (one.request().service().isPresent()) {
                     note(one, "answers %d instead of 200".formatted(answer.status()));
@@ -313,7 +319,16 @@ public final class Replay {
         for (Comparison one : comparisons) {
             Answer answer = Answer.of(trial, one.request());
             boolean sameStatus = answer.status() == one.recorded().status();
-            if (one.request().path().equals(one.read().request().path())) {
+            List<String> lost = lostFields(one, answer);
+            if (!lost.isEmpty()) {
+                differences.put(
+                        one,
+                        "%s loses or changes the fields %s; called by %s"
+                                .formatted(
+                                        one.read().request(),
+                                        String.join(", ", lost),
+                                        one.read().fieldReaders()));
+            } else if (one.read().fieldReaders().isEmpty() && one.hasSamePath()) {
                 noteFields(one, answer);
             }
             if (!stored.contains(one.read())
@@ -335,7 +350,17 @@ public final class Replay {
         return differences;
     }
 
-    /** No log shows which fields a caller reads, so a changed one does not stop the job. */
+    /** No log shows which fields a caller reads, so each one that it may read counts. */
+    private static List<String> lostFields(Comparison one, Answer answer) {
+        JsonFields before = one.recorded().fields();
+        return one.read().fieldReaders().isEmpty() || !one.hasSamePath()
+                ? List.of()
+                : before.changedIn(answer.fields()).stream()
+                        .map(field -> before.describeIn(answer.fields(), field))
+                        .toList();
+    }
+
+    /** For a read that only SDKs send. */
     private void noteFields(Comparison one, Answer answer) {
         JsonFields before = one.recorded().fields();
         for (String field : before.changedIn(answer.fields())) {

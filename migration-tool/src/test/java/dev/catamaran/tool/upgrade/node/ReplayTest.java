@@ -13,6 +13,7 @@ import dev.catamaran.tool.live.nacos.LiveServer;
 import dev.catamaran.tool.live.nacos.ServerKind;
 import dev.catamaran.tool.live.nacos.replay.ReadRequest;
 import dev.catamaran.tool.model.config.ConfigKey;
+import dev.catamaran.tool.upgrade.callers.LoggedCall;
 import dev.catamaran.tool.upgrade.callers.ReadSample;
 import dev.catamaran.tool.upgrade.node.ChannelComparison.Side;
 import java.io.IOException;
@@ -20,10 +21,14 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ReplayTest {
     private final Server running = new Server();
@@ -176,6 +181,81 @@ class ReplayTest {
         assertThat(compare(new Replay(running.client, sample, List.of(), new VirtualTime()), true))
                 .contains("GET /v1/ns/service/list", "field a[].x", "field size")
                 .doesNotContain("no difference");
+    }
+
+    /** Has both servers answer a route, and replays what a caller with this user agent has sent. */
+    private String replay(
+            String agent, String path, Map<String, String> parameters, String before, String after)
+            throws Exception {
+        for (Server server : List.of(running, trial)) {
+            server.http.createContext(
+                    path,
+                    exchange -> {
+                        exchange.sendResponseHeaders(200, 0);
+                        exchange.getResponseBody()
+                                .write((server == running ? before : after).getBytes(UTF_8));
+                        exchange.close();
+                    });
+        }
+        LoggedCall call =
+                new LoggedCall(
+                        "GET", path, parameters, 200, "127.0.0.5", agent, Optional.empty(), 1);
+        return compare(
+                new Replay(
+                        running.client, ReadSample.of(List.of(call)), List.of(), new VirtualTime()),
+                true);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    curl/8.1 | /v1/ns/instance/list | {"hosts":[{"valid":true}]} | {"hosts":[{}]} | hosts[].valid
+                    ''       | /v1/ns/instance/list | {"allIPs":true} | {"allIps":true} | allIPs (now allIps)
+                    Wget/1.2 | /v1/ns/service       | {"size":1}      | {"size":"1"}    | size
+                    """)
+    void aFieldThatAScriptMayReadBlocks(
+            String agent, String path, String before, String after, String field) {
+        assertThatThrownBy(() -> replay(agent, path, Map.of("serviceName", "shop"), before, after))
+                .isInstanceOf(Replay.AnswersDifferException.class)
+                .hasMessageContainingAll(path, field, "127.0.0.5", "--accept answers-differ");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    Nacos-Java-Client:v1.4.7 | clusters | {"dom":"shop"} | {}
+                    ''       | udpPort  | {"dom":"shop"} | {}
+                    curl/8.1 | clusters | {"hosts":[{"ip":"a"}]} | {"hosts":[],"added":1}
+                    curl/8.1 | clusters | {"selector":{"expression":"a"}} | {"selector":{}}
+                    """)
+    void aFieldThatNoScriptLosesDoesNotBlock(
+            String agent, String parameter, String before, String after) throws Exception {
+        assertThat(replay(agent, "/v1/ns/instance/list", Map.of(parameter, "1"), before, after))
+                .contains("1 of 1");
+    }
+
+    @Test
+    void aScriptsReadIsSampledAmongManyOfTheSdk() {
+        List<LoggedCall> calls =
+                IntStream.range(0, 400)
+                        .mapToObj(
+                                n ->
+                                        new LoggedCall(
+                                                "GET",
+                                                "/v1/ns/instance/list",
+                                                Map.of("serviceName", "s" + n),
+                                                200,
+                                                "127.0.0.5",
+                                                n == 399 ? "curl/8.1" : "Nacos-Java-Client:v1.4.7",
+                                                Optional.empty(),
+                                                1))
+                        .toList();
+
+        assertThat(ReadSample.of(calls).reads()).anyMatch(read -> read.callers().contains("curl"));
     }
 
     @Test

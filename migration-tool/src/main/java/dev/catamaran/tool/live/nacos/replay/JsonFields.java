@@ -19,8 +19,8 @@ public record JsonFields(Map<String, JsonNodeType> types) {
         types.merge(path, node.getNodeType(), (one, next) -> one == JsonNodeType.NULL ? next : one);
         if (node.isArray()) {
             node.forEach(item -> add(types, path + "[]", item));
-        } else if (!path.matches(".*(metadata|extendInfo|Map)")) {
-            // the keys of those objects are data
+        } else if (!path.matches(".*(metadata|extendInfo|Map|selector|healthChecker)")) {
+            // the keys of those objects are data, or depend on a service's settings
             node.forEachEntry(
                     (name, field) -> add(types, path.isEmpty() ? name : path + "." + name, field));
         }
