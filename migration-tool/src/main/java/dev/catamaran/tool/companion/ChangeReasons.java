@@ -54,6 +54,9 @@ record ChangeReasons(List<Setting> fates) {
                             "the console is a second web server, and must not take the ports of the"
                                     + " first"),
                     Map.entry(
+                            Nacos3Settings.CORE_LOG_LEVEL,
+                            "at INFO, this release logs its token secret and server identity"),
+                    Map.entry(
                             "management\\.endpoints\\..*",
                             "the earlier release served these routes"));
 

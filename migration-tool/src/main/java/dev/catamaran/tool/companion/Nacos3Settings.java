@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.catamaran.registry.settings.DerivedIdentity;
 import dev.catamaran.registry.settings.NacosProperties;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +24,15 @@ public final class Nacos3Settings {
 
     /** Holds the management port for the main web server alone. */
     public static final String MAIN_MANAGEMENT_PORT = "web.management-port.unbound";
+
+    /**
+     * At the level INFO, this logger prints the token secret and the server identity, at each start
+     * and each reload of the settings. Spring sets the level after it has read the log
+     * configuration, so the key also works with an operator's own file.
+     */
+    public static final String CORE_LOG_LEVEL = "logging.level.com.alibaba.nacos.core";
+
+    public static final String LEVEL_WITHOUT_SECRETS = "WARN";
 
     private static final List<String> APIS = List.of("admin", "console");
 
@@ -79,6 +89,9 @@ public final class Nacos3Settings {
             // operators' scripts, and the 2.x servers during the roll, call the old routes
             settings.putIfAbsent("nacos.core.api.compatibility." + api + ".enabled", "true");
         }
+        if (!settings.getOrDefault(CORE_LOG_LEVEL, "").matches("(?i)warn|error|off")) {
+            settings.put(CORE_LOG_LEVEL, LEVEL_WITHOUT_SECRETS);
+        }
         // 3.x does not start without these, even with logins off, and all nodes need the same
         byte[] shared =
                 seed.orElse(settings.get("db.user.0") + "\n" + settings.get("db.password.0"))
@@ -118,8 +131,8 @@ public final class Nacos3Settings {
     }
 
     /**
-     * Separates the console if an option or a variable sets one of these keys, since a unit would
-     * pass that on. Returns the entries that must then override it; otherwise none.
+     * Returns the entries that must override an option or a variable which a unit would pass on. If
+     * one of those sets a key that both web servers read, this also separates the console.
      */
     static Map<String, String> overrideInherited(
             Map<String, String> settings, NacosProperties old) {
@@ -129,13 +142,16 @@ public final class Nacos3Settings {
                         CompanionSettings.CONTEXT_PATH,
                         "server.servlet.context-path",
                         MANAGEMENT_PORT);
-        if (shared.stream().noneMatch(old::isOverridden)
-                && !settings.containsKey("web.is-console")) {
-            return Map.of();
+        List<String> keys = new ArrayList<>();
+        if (shared.stream().anyMatch(old::isOverridden) || settings.containsKey("web.is-console")) {
+            separateConsole(settings);
+            keys.addAll(shared);
         }
-        separateConsole(settings);
+        if (old.isOverridden(CORE_LOG_LEVEL)) {
+            keys.add(CORE_LOG_LEVEL);
+        }
         Map<String, String> entries = new TreeMap<>(settings);
-        entries.keySet().retainAll(shared);
+        entries.keySet().retainAll(keys);
         return entries;
     }
 

@@ -13,6 +13,9 @@ public interface ClusterClient extends ClusterReader {
     /** Turns the health checks on or off at this server alone, until it restarts. */
     void setChecks(String address, boolean on) throws IOException;
 
+    /** Keeps a server of 3.x from logging its secrets, until it restarts. */
+    void stopLoggingSecrets(String address) throws IOException;
+
     OrderResult order(String member, Order order) throws IOException;
 
     void write(String address, Canary canary, String value) throws IOException;

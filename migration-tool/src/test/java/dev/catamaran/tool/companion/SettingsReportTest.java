@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.catamaran.registry.settings.DerivedIdentity;
+import dev.catamaran.registry.settings.NacosProperties;
 import dev.catamaran.registry.settings.ProcessSettings;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.schema.DatabaseSettings;
@@ -501,6 +502,49 @@ class SettingsReportTest {
         assertThat(settingsFor3(process("", standalone, ""))).contains(key + "\":\"30000");
         assertThat(settingsFor3(process(key + "=9000", standalone, "")))
                 .contains(key + "\":\"9000");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', WARN", "=debug, WARN", "=ERROR, ERROR"})
+    void nacos3GetsALogLevelThatHidesItsSecrets(String own, String level) throws Exception {
+        release = "2.5.1";
+        String key = "logging.level.com.alibaba.nacos.core";
+        ProcessSettings process = process(own.isEmpty() ? "" : key + own, "", "");
+        ImageVariables image = new ImageVariables(process, "3.0.3", Optional.empty(), List.of());
+        assertThat(List.of(image.nacos2(), image.trial()))
+                .map(variables -> variables.get("SPRING_APPLICATION_JSON"))
+                .allMatch(json -> json.contains("\"%s\":\"%s\"".formatted(key, level)));
+
+        for (boolean inPlace : List.of(false, true)) {
+            assertThat(
+                            NacosProperties.parse(
+                                    Files.readAllBytes(
+                                            writeFor3(process, inPlace)
+                                                    .resolve("conf/application.properties"))))
+                    .containsEntry(key, level);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "-Dlogging.level.com.alibaba.nacos.core=info, ''",
+        "'', LOGGING_LEVEL_COM_ALIBABA_NACOS_CORE=info"
+    })
+    void aLogLevelThatAUnitPassesOnIsOverridden(String option, String variable) throws Exception {
+        release = "2.5.1";
+        assertThat(writeFor3(process("", option, variable), true).resolve("conf/catamaran.env"))
+                .content()
+                .contains("\"logging.level.com.alibaba.nacos.core\":\"WARN\"");
+    }
+
+    private Path writeFor3(ProcessSettings process, boolean inPlace) throws Exception {
+        write("member/bin/startup.sh", "");
+        environment.put(
+                ProcessSettings.VARIABLE,
+                Files.write(folder.resolve("saved.json"), process.toJson()).toString());
+        Path nacos = CompanionFiles.distribution(folder, "3.0.3");
+        SuccessorSettings.write(nacos, home(), ADDRESS, environment, inPlace);
+        return nacos;
     }
 
     private static String settingsFor3(ProcessSettings process, String... mounts) throws Exception {

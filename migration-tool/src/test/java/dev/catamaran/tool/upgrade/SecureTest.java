@@ -101,6 +101,17 @@ class SecureTest {
         assertSecured(run.cluster, "at the end");
     }
 
+    @ParameterizedTest
+    @CsvSource({"false", "true"})
+    void nacos3LogsNoNewSecretEvenAfterAReboot(boolean inContainers) {
+        Simulation run = install(SwapTest.cluster(1, "3.1.1", "3.1.1"), inContainers, STOCK);
+
+        steps(run.secure());
+
+        assertSecured(run.cluster, "at the end");
+        assertThat(run.cluster.security.loggedSecrets).containsExactly(PUBLISHED);
+    }
+
     @Test
     void authenticationStaysEnabledUnlessTheTokenSecretIsPublished() {
         Simulation run = cluster(false, Map.of(IDENTITY, PUBLISHED, ACTUATOR, "*"));

@@ -639,6 +639,11 @@ final class SimulatedCluster implements ClusterClient, Platform, PlatformInspect
     }
 
     @Override
+    public void stopLoggingSecrets(String address) {
+        security.stopLoggingSecrets(address);
+    }
+
+    @Override
     public Duration tokenLifetime(String address) {
         return Duration.ofSeconds(
                 Long.parseLong(security.value(address, SecuritySettings.TOKEN_LIFETIME)));

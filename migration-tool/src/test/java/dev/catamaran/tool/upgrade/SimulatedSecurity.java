@@ -39,6 +39,7 @@ final class SimulatedSecurity implements StoredVariables {
         Map<String, String> variables = Map.of();
         long pausedUntilMs;
         boolean showsHeap;
+        boolean logsSecrets;
     }
 
     private static final class Application {
@@ -57,6 +58,9 @@ final class SimulatedSecurity implements StoredVariables {
     boolean hasDefaultPassword;
     long openMs;
     int refusedCalls;
+
+    /** What servers of 3.x would have logged at their starts and reloads. */
+    final Set<String> loggedSecrets = new TreeSet<>();
 
     SimulatedSecurity(SimulatedCluster cluster) {
         this.cluster = cluster;
@@ -105,7 +109,20 @@ final class SimulatedSecurity implements StoredVariables {
             }
             server.pausedUntilMs = 0;
             server.showsHeap = value(address, ACTUATOR).equals("*");
+            server.logsSecrets =
+                    !value(address, "logging.level.com.alibaba.nacos.core").equals("WARN");
+            logSecrets(address);
         }
+    }
+
+    private void logSecrets(String address) {
+        if (servers.get(address).logsSecrets) {
+            loggedSecrets.addAll(List.of(value(address, TOKEN_SECRET), value(address, IDENTITY)));
+        }
+    }
+
+    synchronized void stopLoggingSecrets(String address) {
+        servers.get(address).logsSecrets = false;
     }
 
     String value(String address, String key) {
@@ -119,7 +136,7 @@ final class SimulatedSecurity implements StoredVariables {
                                 .readTree(server.variables.get(JSON))
                                 .path(key)
                                 .asString()
-                        : server.file.get(key);
+                        : server.file.getOrDefault(key, "");
         Map<String, String> known = new HashMap<>(server.file);
         known.putAll(server.variables);
         if (nowMs < server.pausedUntilMs) {
@@ -202,6 +219,7 @@ final class SimulatedSecurity implements StoredVariables {
      */
     synchronized void edit(String address, Map<String, String> entries) {
         servers.get(address).file.putAll(entries);
+        logSecrets(address);
     }
 
     synchronized void pause(String address, Duration lease) {

@@ -215,6 +215,12 @@ public record ServerApi(Transport transport, ServerKind kind) {
                 .requireOk();
     }
 
+    /** Sets the level of the logger {@code com.alibaba.nacos.core} until a server of 3.x stops. */
+    public void setCoreLogLevel(String level) throws IOException {
+        String body = "{\"logName\":\"core\",\"logLevel\":\"%s\"}".formatted(level);
+        transport.send(ServerCall.of("PUT", "/v3/admin/core/ops/log").jsonBody(body)).requireOk();
+    }
+
     /** Asks a gRPC client to reconnect, to this server if that is in its own server list. */
     public void moveClient(String connection, String server) throws IOException {
         ServerCall call =

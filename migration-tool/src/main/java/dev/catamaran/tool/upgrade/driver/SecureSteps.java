@@ -1,6 +1,8 @@
 package dev.catamaran.tool.upgrade.driver;
 
+import dev.catamaran.tool.companion.Nacos3Settings;
 import dev.catamaran.tool.live.Parallel;
+import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.security.Exposure;
 import dev.catamaran.tool.security.SecurityState;
 import dev.catamaran.tool.upgrade.Mark;
@@ -81,6 +83,11 @@ record SecureSteps(Observer observer, RunningJob job, Set<String> accepted) {
         return keys;
     }
 
+    /** The upgrade sets the log level too, but the operator may have installed these servers. */
+    private static boolean logsSecrets(SecurityState state) {
+        return NacosReleases.is(state.release(), NacosReleases::isNacos3);
+    }
+
     private SettingsControl control() {
         return job.inspector().settingsControl();
     }
@@ -97,6 +104,9 @@ record SecureSteps(Observer observer, RunningJob job, Set<String> accepted) {
     void changeSettings() throws IOException, StepFailedException, InterruptedException {
         SecurityState state = state();
         Map<String, String> settings = plainSettings(state);
+        if (logsSecrets(state)) {
+            settings.put(Nacos3Settings.CORE_LOG_LEVEL, Nacos3Settings.LEVEL_WITHOUT_SECRETS);
+        }
         if (tokenWait().isPresent()) {
             settings.put(
                     SecuritySettings.TOKEN_LIFETIME,
@@ -154,6 +164,16 @@ record SecureSteps(Observer observer, RunningJob job, Set<String> accepted) {
         boolean pauses = tokenWait().isPresent();
         if (!job.has(Mark.SECRETS_CHANGED_AT)) {
             SecurityState state = state();
+            if (logsSecrets(state)) {
+                // Nacos reads the level from its settings only at its start
+                everywhere(
+                        "a log level that hides its secrets, which needs an administrator's"
+                                + " credentials",
+                        address -> {
+                            job.cluster().stopLoggingSecrets(address);
+                            return SettingsControl.Result.RELOADED;
+                        });
+            }
             Map<String, String> secrets = new TreeMap<>();
             // while authentication is paused, no request shows the exposures of an earlier attempt
             if (pauses || state.has(Exposure.TOKEN_SECRET)) {
@@ -260,21 +280,11 @@ record SecureSteps(Observer observer, RunningJob job, Set<String> accepted) {
         awaitClosed(
                 List.of(Exposure.values()).stream().filter(Exposure::isClosedBySecure).toList());
         Optional<StoredVariables> stored = job.inspector().storedVariables();
-        List<String> tasks =
-                new ArrayList<>(
-                        stored.isPresent()
-                                ? stored.get().finish()
-                                : List.of(
-                                        "The new settings are in conf/application.properties of"
-                                            + " each server. If a tool deploys that file, copy them"
-                                            + " there."));
-        if (job.has(Mark.SECRETS_CHANGED_AT) && state().release().startsWith("3.")) {
-            tasks.add(
-                    "Nacos 3.x writes its token secret and server identity to logs/nacos.log. Let"
-                        + " only administrators read that folder, and keep the lines with \"config"
-                        + " from env\" out of collected logs.");
-        }
-        return tasks;
+        return stored.isPresent()
+                ? stored.get().finish()
+                : List.of(
+                        "The new settings are in conf/application.properties of each server. If a"
+                                + " tool deploys that file, copy them there.");
     }
 
     /** At the same moment, because servers with different identities refuse each other's calls. */

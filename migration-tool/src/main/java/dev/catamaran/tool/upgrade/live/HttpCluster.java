@@ -1,6 +1,7 @@
 package dev.catamaran.tool.upgrade.live;
 
 import dev.catamaran.registry.records.ServiceKey;
+import dev.catamaran.tool.companion.Nacos3Settings;
 import dev.catamaran.tool.live.Credentials;
 import dev.catamaran.tool.live.Parallel;
 import dev.catamaran.tool.live.RefusedException;
@@ -152,6 +153,11 @@ public final class HttpCluster implements ClusterClient, AutoCloseable {
     @Override
     public ContentClient content() {
         return new HttpContentClient(this::reader);
+    }
+
+    @Override
+    public void stopLoggingSecrets(String address) throws IOException {
+        run(address, node -> node.api().setCoreLogLevel(Nacos3Settings.LEVEL_WITHOUT_SECRETS));
     }
 
     @Override

@@ -16,8 +16,10 @@ public interface SettingsControl {
         RELOADED(""),
         /** Nothing was changed, and nothing stands in the way of a change. */
         POSSIBLE(""),
-        /** Nacos 1.x logs no reload, and nor does a server with another log level or folder. */
-        UNCONFIRMED("logs/nacos.log shows no reload"),
+        /** The file system may keep no access times, and not every server logs a reload. */
+        UNCONFIRMED(
+                "neither logs/nacos.log nor the access time of conf/application.properties shows a"
+                        + " reload"),
         NOT_RUNNING("no Nacos runs in the home"),
         SET_BY_OPERATOR("you have set that key yourself"),
         OVERRIDDEN("an option or a variable of the server overrides conf/application.properties"),

@@ -3,6 +3,7 @@ package dev.catamaran.tool.upgrade.hosts;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.catamaran.tool.upgrade.process.CommandProcess;
@@ -110,6 +111,23 @@ class LiveSettingsScriptTest {
                                     .containsSubsequence("=0", "=3");
                             assertFileIs(OWN);
                         });
+    }
+
+    @Test
+    void aReloadIsConfirmedWithoutALogLineButNotWithoutAReader() throws Exception {
+        reloader.destroyForcibly().waitFor();
+        assertThat(run("beside-server change_live a.b-c 3 0 3")).isEqualTo("UNCONFIRMED");
+        Files.setAttribute(file, "lastAccessTime", FileTime.fromMillis(0));
+        Files.readAllBytes(file);
+        assumeThat(Files.getAttribute(file, "lastAccessTime"))
+                .as("the file system keeps access times")
+                .isNotEqualTo(FileTime.fromMillis(0));
+
+        String silent = RELOADER.replace("logs/nacos.log", "/dev/null");
+        reloader = new ProcessBuilder("bash", "-c", silent).directory(home.toFile()).start();
+
+        assertThat(run("beside-server change_live a.b-c 3 0 3")).isEqualTo("RELOADED");
+        assertFileIs(OWN);
     }
 
     /** The images of Nacos 2.3 to 3.1 are Alpine's. Debian's BusyBox lacks only their flock. */
