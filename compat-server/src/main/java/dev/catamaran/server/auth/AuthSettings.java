@@ -12,13 +12,16 @@ import java.util.Optional;
  * @param adminToken the content of {@code catamaran.admin.token-file}
  * @param ignoresNameCase whether user names match in any case, as when Nacos has its cache off and
  *     asks MySQL
+ * @param isJobToken whether the admin token comes from the driver. It then closes no route that
+ *     Nacos left open
  */
 public record AuthSettings(
         boolean enabled,
         List<String> secrets,
         boolean trustsServerAgent,
         Optional<String> adminToken,
-        boolean ignoresNameCase) {
+        boolean ignoresNameCase,
+        boolean isJobToken) {
 
     public AuthSettings {
         secrets = List.copyOf(secrets);
@@ -30,7 +33,13 @@ public record AuthSettings(
             List<String> secrets,
             boolean trustsServerAgent,
             Optional<String> adminToken) {
-        this(enabled, secrets, trustsServerAgent, adminToken, false);
+        this(enabled, secrets, trustsServerAgent, adminToken, false, false);
+    }
+
+    /** The same with the driver's admin token. */
+    public AuthSettings withJobToken(String token) {
+        return new AuthSettings(
+                enabled, secrets, trustsServerAgent, Optional.of(token), ignoresNameCase, true);
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.catamaran.server.auth;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.catamaran.registry.records.ServiceKey;
+import dev.catamaran.registry.settings.JobToken;
 import java.security.MessageDigest;
 import java.time.Clock;
 import java.util.Optional;
@@ -84,7 +85,9 @@ public final class Authenticator {
         if (!settings.enabled()) {
             throw AccessDenied.because(
                     "this call needs the header 'Authorization: Bearer TOKEN' with the token in"
-                            + " catamaran.admin.token-file");
+                            + (settings.isJobToken()
+                                    ? " the driver's file " + JobToken.FILE
+                                    : " catamaran.admin.token-file"));
         }
         String user = user(credentials);
         require(grants -> grants.isAdmin(nameIn(grants, user)));

@@ -296,7 +296,7 @@ final class NacosSettings {
         }
         boolean uncached =
                 get(AUTH + "caching.enabled").filter("false"::equalsIgnoreCase).isPresent();
-        return new AuthSettings(true, secrets, trustsAgent, adminToken, uncached);
+        return new AuthSettings(true, secrets, trustsAgent, adminToken, uncached, false);
     }
 
     /** Serving plain text where TLS was asked for would send passwords in the open. */

@@ -1,7 +1,9 @@
 package dev.catamaran.server.settings;
 
 import dev.catamaran.judgement.MemberVersion;
+import dev.catamaran.registry.settings.JobToken;
 import dev.catamaran.registry.settings.SavedText;
+import dev.catamaran.server.auth.AuthSettings;
 import dev.catamaran.server.client.Ipv4Network;
 import dev.catamaran.server.health.CheckReach;
 import dev.catamaran.server.member.ListSource;
@@ -53,9 +55,11 @@ public final class SettingsReader {
     }
 
     private final Gathered gathered;
+    private final Optional<Path> jobToken;
     private final List<String> problems;
 
-    private SettingsReader(Gathered gathered) {
+    private SettingsReader(Gathered gathered, Optional<Path> jobToken) {
+        this.jobToken = jobToken;
         this.gathered = gathered;
         this.problems = gathered.problems();
     }
@@ -68,7 +72,8 @@ public final class SettingsReader {
             Map<String, String> environment) {
         try {
             return new SettingsReader(
-                            SettingSources.gather(commandLine, set, properties, environment))
+                            SettingSources.gather(commandLine, set, properties, environment),
+                            JobToken.file(environment))
                     .settings();
         } catch (java.nio.file.InvalidPathException e) {
             return new Reading.Unusable(
@@ -142,10 +147,11 @@ public final class SettingsReader {
                         downgradePolicy,
                         targetVersion(),
                         relay,
-                        nacos.auth(
-                                identity.isPresent(),
-                                members.size() > 1 || !relay.companions().isEmpty(),
-                                adminToken()),
+                        withJobToken(
+                                nacos.auth(
+                                        identity.isPresent(),
+                                        members.size() > 1 || !relay.companions().isEmpty(),
+                                        adminToken())),
                         nacos.ignoredKeys());
         if (settings.legacyLeaderTimeout().compareTo(settings.legacyBeatInterval()) <= 0) {
             problems.add(
@@ -227,13 +233,22 @@ public final class SettingsReader {
 
     private Optional<String> adminToken() {
         String file = text(SettingKey.ADMIN_TOKEN_FILE);
-        if (file.isEmpty()) {
-            return Optional.empty();
-        }
-        String setting = SettingKey.ADMIN_TOKEN_FILE.key() + " = '" + file + "'";
+        return file.isEmpty()
+                ? Optional.empty()
+                : readToken(file, SettingKey.ADMIN_TOKEN_FILE.key() + " = '" + file + "'");
+    }
+
+    private AuthSettings withJobToken(AuthSettings own) {
+        return jobToken.filter(any -> own.adminToken().isEmpty())
+                .flatMap(file -> readToken(file.toString(), file.toString()))
+                .map(own::withJobToken)
+                .orElse(own);
+    }
+
+    private Optional<String> readToken(String file, String setting) {
         try (InputStream in = Files.newInputStream(Path.of(file))) {
             String token = SavedText.strip(SavedText.decode(in.readNBytes(16_384)));
-            if (token.matches("[!-~]{16,1024}")) {
+            if (token.matches(JobToken.PATTERN)) {
                 return Optional.of(token);
             }
             problems.add(

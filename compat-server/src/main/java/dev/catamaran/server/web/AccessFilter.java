@@ -14,6 +14,7 @@ import dev.catamaran.server.member.identity.PeerRefusals;
 import dev.catamaran.server.member.identity.SourceAddress;
 import dev.catamaran.server.naming.Params;
 import dev.catamaran.server.ops.Callers;
+import dev.catamaran.server.ops.ClusterSwitches;
 import jakarta.servlet.Filter;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
@@ -134,7 +135,9 @@ public final class AccessFilter implements Filter {
         boolean guarded =
                 settings.enabled()
                         ? rule != AccessRules.Rule.OPEN
-                        : rule == AccessRules.Rule.ORDER && settings.adminToken().isPresent();
+                        : rule == AccessRules.Rule.ORDER
+                                && settings.adminToken().isPresent()
+                                && !(settings.isJobToken() && wasOpenInNacos(request));
         if (!guarded || isFromMember(request)) {
             return;
         }
@@ -158,6 +161,15 @@ public final class AccessFilter implements Filter {
                     authenticator.require(credentials(request), service(request), Action.WRITE);
             default -> Callers.proved(request, authenticator.requireAdmin(credentials(request)));
         }
+    }
+
+    /** Scripts and peers go on calling Nacos's routes, except for the switch that finalizes. */
+    private static boolean wasOpenInNacos(HttpServletRequest request) {
+        String path = request.getServletPath();
+        return !path.startsWith("/catamaran/")
+                && (!path.contains("/switches")
+                        || ClusterSwitches.has(
+                                requireNonNullElse(request.getParameter("entry"), "")));
     }
 
     private static AccessRules.Rule rule(HttpServletRequest request) {

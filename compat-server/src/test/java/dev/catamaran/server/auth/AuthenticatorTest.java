@@ -75,7 +75,7 @@ class AuthenticatorTest {
     private Authenticator authenticator(boolean ignoresCase) {
         return new Authenticator(
                 new AuthSettings(
-                        true, List.of(Tokens.SECRET), false, Optional.empty(), ignoresCase),
+                        true, List.of(Tokens.SECRET), false, Optional.empty(), ignoresCase, false),
                 new Users(),
                 new TestClock());
     }

@@ -60,7 +60,21 @@ final class LiveMember implements AutoCloseable {
         return start(home, settings, address());
     }
 
+    static LiveMember startWithVariables(Path home, Map<String, String> variables)
+            throws IOException {
+        return start(
+                home,
+                Map.of("catamaran.legacy.leader-timeout", "1500ms"),
+                "127.0.0.1:" + MemberPorts.free(),
+                variables);
+    }
+
     private static LiveMember start(Path home, Map<String, String> all, String address) {
+        return start(home, all, address, Map.of());
+    }
+
+    private static LiveMember start(
+            Path home, Map<String, String> all, String address, Map<String, String> variables) {
         Reading reading =
                 SettingsReader.read(
                         Map.of(
@@ -70,7 +84,7 @@ final class LiveMember implements AutoCloseable {
                                 new Raw(address, "test")),
                         all,
                         Map.of(),
-                        Map.of());
+                        variables);
         ServerSettings read = ((Reading.Usable) reading).settings();
         StartChecks.Outcome.Ready ready = (StartChecks.Outcome.Ready) StartChecks.run(read);
         LiveMember member =

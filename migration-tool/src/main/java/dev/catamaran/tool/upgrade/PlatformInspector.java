@@ -80,6 +80,14 @@ public interface PlatformInspector {
         return Optional.empty();
     }
 
+    /** Keeps the admin token for the members that start from now on. */
+    default void saveJobToken(String token) throws IOException, InterruptedException {}
+
+    /** That token; empty if the members have none from the driver. */
+    default Optional<String> readJobToken() throws IOException, InterruptedException {
+        return Optional.empty();
+    }
+
     default TrafficControl traffic() {
         return TrafficControl.NONE;
     }

@@ -1,5 +1,6 @@
 package dev.catamaran.tool.command.common;
 
+import dev.catamaran.registry.settings.JobToken;
 import dev.catamaran.tool.live.Credentials;
 import dev.catamaran.tool.live.RefusedException;
 import dev.catamaran.tool.live.ServerAddress;
@@ -9,8 +10,10 @@ import dev.catamaran.tool.live.admin.StatusText;
 import dev.catamaran.tool.live.nacos.LiveServer;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -64,7 +67,7 @@ public final class MemberOptions {
         String token = login.token(verb);
         Credentials credentials = token.isEmpty() ? login.credentials(verb) : Credentials.NONE;
         try (LiveServer server = new LiveServer(address, credentials, ANSWER_LIMIT, ANSWER_LIMIT)) {
-            return work.run(new AdminClient(server, token));
+            return work.run(new AdminClient(server, token, () -> jobToken(verb)));
         } catch (RefusedException refused) {
             printJson(verb, Map.of("refused", String.valueOf(refused.getMessage())));
             return Refusals.print(refused.getMessage() + ".", verb);
@@ -73,6 +76,14 @@ public final class MemberOptions {
             printJson(verb, Map.of("failed", why));
             throw new IOException(why, e);
         }
+    }
+
+    /** A command in a member's container finds the token as that member does. */
+    private static Optional<String> jobToken(CommandSpec verb) throws IOException {
+        Optional<Path> file = JobToken.file(System.getenv());
+        return file.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Passwords("FROM", verb).token(file.get()));
     }
 
     public String unreachable(IOException e) {

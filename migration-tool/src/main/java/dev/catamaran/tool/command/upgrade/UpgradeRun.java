@@ -20,6 +20,7 @@ import dev.catamaran.tool.upgrade.driver.InheritedJob;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
 import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.kubernetes.JobLauncher;
+import dev.catamaran.tool.upgrade.live.MemberTokens;
 import dev.catamaran.tool.upgrade.live.UpgradeJob;
 import dev.catamaran.tool.upgrade.plan.Planner;
 import dev.catamaran.tool.upgrade.plan.Step;
@@ -190,6 +191,8 @@ final class UpgradeRun {
             Optional<Job> unfinished = unfinished(journals, job);
             // before any server is read, since the platform resolves the names of containers
             Platform platform = session.platformForCheck();
+            MemberTokens tokens = new MemberTokens(platform.inspector());
+            session.cluster().useJobToken(tokens);
             Optional<InheritedJob> inherited =
                     takeOver
                             ? Optional.of(job.inheritance(unfinished, platform, common.accepted()))
@@ -253,6 +256,9 @@ final class UpgradeRun {
             }
             if (unfinished.isEmpty() || takeOver) {
                 requireWritable(folders);
+                if (goal == Goal.UPGRADE && session.file().hasMembers()) {
+                    tokens.issue(session.observer().state(), session.token());
+                }
             }
             try (Journal journal = journals.open(System.getenv());
                     OrderlyExit exit = new OrderlyExit()) {

@@ -1,5 +1,6 @@
 package dev.catamaran.tool.live.admin;
 
+import dev.catamaran.registry.settings.JobToken;
 import dev.catamaran.tool.live.RefusedException;
 import dev.catamaran.tool.live.nacos.LiveServer;
 import dev.catamaran.tool.live.nacos.ServerCall;
@@ -8,6 +9,7 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
@@ -22,15 +24,23 @@ public final class AdminClient {
                     .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
                     .build();
 
+    /** Reads the token that the driver has given the members. */
+    public interface JobTokenSource {
+        Optional<String> read() throws IOException;
+    }
+
     private final LiveServer server;
     private final String token;
+    private final JobTokenSource jobToken;
 
     /**
      * Connects to nobody yet.
      *
      * @param token sent in place of the server's login; empty for none
+     * @param jobToken asked only after a refusal, because not every member has that token
      */
-    public AdminClient(LiveServer server, String token) {
+    public AdminClient(LiveServer server, String token, JobTokenSource jobToken) {
+        this.jobToken = jobToken;
         this.server = server;
         this.token = token;
     }
@@ -129,11 +139,18 @@ public final class AdminClient {
         if (reply.isForbidden() && token.isEmpty() && !server.token().isEmpty()) {
             reply = server.once(call);
         }
+        Optional<String> other = reply.isForbidden() ? jobToken.read() : Optional.empty();
+        if (other.isPresent()) {
+            reply = server.probe(call.header("Authorization", "Bearer " + other.get()));
+        }
         if (reply.isForbidden()) {
             throw new RefusedException(
                     server.address().root()
-                            + " takes this call only from an admin. Name one with --from-user, or"
-                            + " a file with the admin token with --token-file");
+                            + " takes this call only from an admin. Name one with --from-user, or a"
+                            + " file with the admin token with --token-file. The driver keeps that"
+                            + " token in the file "
+                            + JobToken.FILE
+                            + ", beside the saved settings");
         }
         return reply;
     }

@@ -4,6 +4,7 @@ import static dev.catamaran.tool.upgrade.container.DockerEngine.join;
 import static dev.catamaran.tool.upgrade.container.EnginePlatform.SAVED_SETTINGS;
 import static dev.catamaran.tool.upgrade.container.EnginePlatform.member;
 
+import dev.catamaran.registry.settings.JobToken;
 import dev.catamaran.registry.settings.ProcessSettings;
 import dev.catamaran.tool.companion.ImageVariables;
 import dev.catamaran.tool.release.NacosReleases;
@@ -95,6 +96,14 @@ record Workspace(Path base, Compose compose, Optional<Node> companion) {
                 Map<String, String> variables =
                         saved().settings(service).memberAt(node.getKey(), companion);
                 model = withCatamaran(model, service, service, variables);
+                if (saved().readJobToken().isPresent()) {
+                    model =
+                            model.withBindMount(
+                                    service,
+                                    folder().resolve(JobToken.FILE),
+                                    EnginePlatform.JOB_TOKEN,
+                                    true);
+                }
             }
         }
         return compose(file(stage), model);

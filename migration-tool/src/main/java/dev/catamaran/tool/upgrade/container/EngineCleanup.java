@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade.container;
 
+import dev.catamaran.registry.settings.JobToken;
 import dev.catamaran.registry.settings.ProcessSettings;
 import dev.catamaran.tool.upgrade.platform.Cleanup;
 import dev.catamaran.tool.upgrade.platform.Cleanup.Leftover;
@@ -35,7 +36,8 @@ public record EngineCleanup(EnginePlatform platform) implements Cleanup {
         // a single server can return after its upgrade, from the saved settings
         Kind settings = platform.file.way().hasOutage() ? Kind.OLD_RELEASE : Kind.SECRETS;
         addLocal(all, settings, "project.json", SavedFiles.LOCALES, "secret-seed");
-        addLocal(all, Kind.SECRETS, "compose.helpers.yaml", "compose.catamaran.yaml");
+        addLocal(
+                all, Kind.SECRETS, "compose.helpers.yaml", "compose.catamaran.yaml", JobToken.FILE);
         Path backups = platform.saved.folder().resolve("backup");
         if (!Files.notExists(backups)) {
             try (Stream<Path> files = Files.list(backups)) {

@@ -3,6 +3,7 @@ package dev.catamaran.tool.upgrade.container;
 import static dev.catamaran.tool.upgrade.container.ContainerShell.HOME;
 import static dev.catamaran.tool.upgrade.container.DockerEngine.join;
 
+import dev.catamaran.registry.settings.JobToken;
 import dev.catamaran.registry.settings.ProcessSettings;
 import dev.catamaran.tool.companion.Nacos3Settings;
 import dev.catamaran.tool.live.HostNames;
@@ -59,6 +60,8 @@ public abstract class EnginePlatform implements ServerControl {
     /** Where a container of Catamaran finds the saved settings. */
     public static final String SAVED_SETTINGS = "/etc/catamaran-settings.json";
 
+    public static final String JOB_TOKEN = "/etc/" + JobToken.FILE;
+
     static final String PACK_HOME = "cd " + HOME + " && " + ContainerShell.tar("-c -f - conf data");
 
     /** Ends the name of the file that records that a node's health check passed before a stop. */
@@ -105,6 +108,16 @@ public abstract class EnginePlatform implements ServerControl {
     @Override
     public Optional<String> readProgress() throws IOException {
         return saved.readProgress();
+    }
+
+    @Override
+    public void saveJobToken(String token) throws IOException {
+        saved.saveJobToken(token);
+    }
+
+    @Override
+    public Optional<String> readJobToken() throws IOException {
+        return saved.readJobToken();
     }
 
     /** The name of a node in the saved files. */

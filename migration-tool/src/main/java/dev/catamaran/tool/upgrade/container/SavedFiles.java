@@ -2,6 +2,7 @@ package dev.catamaran.tool.upgrade.container;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.catamaran.registry.settings.JobToken;
 import dev.catamaran.tool.companion.AuthSecretSeed;
 import dev.catamaran.tool.companion.PrivateFile;
 import java.io.IOException;
@@ -56,6 +57,16 @@ public record SavedFiles(Path folder, String remedy) {
         return Files.notExists(folder.resolve(PROGRESS))
                 ? Optional.empty()
                 : Optional.of(read(PROGRESS));
+    }
+
+    public void saveJobToken(String token) throws IOException {
+        write(JobToken.FILE, token);
+    }
+
+    public Optional<String> readJobToken() throws IOException {
+        return Files.notExists(folder.resolve(JobToken.FILE))
+                ? Optional.empty()
+                : Optional.of(read(JobToken.FILE));
     }
 
     public void save(String server, ContainerSettings settings) throws IOException {

@@ -214,6 +214,12 @@ public final class DockerPlatform extends EnginePlatform {
         create(request, member);
         String script = Resources.text("docker/copy-in.sh");
         String to = member.name() + ":" + SAVED_SETTINGS;
+        Optional<String> token = saved.readJobToken();
+        if (token.isPresent()) {
+            List<String> copy =
+                    List.of("sh", "-c", script, "copy-in", member.name() + ":" + JOB_TOKEN);
+            execute(request, copy, out -> out.write(token.get().getBytes(UTF_8)));
+        }
         execute(request, List.of("sh", "-c", script, "copy-in", to), settingsInput(address));
     }
 

@@ -108,6 +108,37 @@ public final class HostsPlatform implements ServerControl {
     }
 
     @Override
+    public void saveJobToken(String token) throws IOException, InterruptedException {
+        for (RemoteHost node : nodes()) {
+            Output saved =
+                    node.ask(
+                            List.of("save-token"),
+                            out -> out.write((token + "\n").getBytes(UTF_8)));
+            if (!Facts.parse(saved.outOrFail(node.host().address() + ": "))
+                    .text("token")
+                    .equals(token)) {
+                throw new IOException(node.host().address() + " has not saved the admin token");
+            }
+        }
+    }
+
+    /** Any node will do, since a member may have to take an order while another host is down. */
+    @Override
+    public Optional<String> readJobToken() throws IOException, InterruptedException {
+        String problem = "";
+        for (String address : file.addresses()) {
+            try {
+                String facts = askBriefly(address, "read-token").outOrFail(address + ": ");
+                return Optional.of(Facts.parse(facts).text("token"))
+                        .filter(token -> !token.isEmpty());
+            } catch (IOException e) {
+                problem = String.valueOf(e.getMessage());
+            }
+        }
+        throw new IOException("the members' admin token cannot be read: " + problem);
+    }
+
+    @Override
     public SettingsControl settingsControl() {
         return new HostSettings(this::at);
     }

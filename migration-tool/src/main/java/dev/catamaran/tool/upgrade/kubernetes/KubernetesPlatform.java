@@ -154,6 +154,16 @@ public final class KubernetesPlatform implements ServerControl {
     }
 
     @Override
+    public void saveJobToken(String token) throws IOException {
+        workspace.saved().saveJobToken(token);
+    }
+
+    @Override
+    public Optional<String> readJobToken() throws IOException {
+        return workspace.saved().readJobToken();
+    }
+
+    @Override
     public SettingsControl settingsControl() {
         return ScriptedSettings.inContainers(networks::shell);
     }
@@ -208,7 +218,11 @@ public final class KubernetesPlatform implements ServerControl {
             WorkloadControl set = new WorkloadControl(api, waiter, templates);
             PodData data = new PodData(api, workspace, workload);
             WithSecret nacos2 = templates.nacos2(first);
-            WithSecret mixed = templates.transitional(settings, templates.companionAddress());
+            WithSecret mixed =
+                    templates.transitional(
+                            settings,
+                            templates.companionAddress(),
+                            workspace.saved().readJobToken());
             PodControl pods = new PodControl(set, data, former, mixed, nacos2, log);
             HelperPods helpers = new HelperPods(api, waiter, templates);
             parts = new Parts(set, pods, data, helpers, first, nacos2);

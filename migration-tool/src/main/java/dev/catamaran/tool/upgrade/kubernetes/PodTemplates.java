@@ -4,6 +4,7 @@ import static dev.catamaran.tool.upgrade.kubernetes.Workload.DATA;
 import static dev.catamaran.tool.upgrade.kubernetes.Workload.mountPath;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.catamaran.registry.settings.JobToken;
 import dev.catamaran.tool.companion.ImageVariables;
 import dev.catamaran.tool.live.nacos.ServerApi;
 import dev.catamaran.tool.release.NacosReleases;
@@ -105,8 +106,10 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
      * stopped server's data, and a deleted pod returns as what it was.
      *
      * @param settings of each pod
+     * @param token the members' admin token
      */
-    WithSecret transitional(Map<String, ContainerSettings> settings, String companion) {
+    WithSecret transitional(
+            Map<String, ContainerSettings> settings, String companion, Optional<String> token) {
         ObjectNode template = base();
         ObjectNode nacos = nacos(template);
         nacos.remove(PROBES);
@@ -136,6 +139,7 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
             byte[] process = pod.getValue().process().toJson();
             secret.put(pod.getKey(), Json.canonical(JsonMapper.shared().readTree(process)));
         }
+        token.ifPresent(text -> secret.put(JobToken.FILE, text));
         return stamped(template, names().servers(), secret);
     }
 

@@ -68,6 +68,7 @@ public final class HttpCluster implements ClusterClient, AutoCloseable {
     private final String adminToken;
     private final Map<String, NodeReader> nodes = new ConcurrentHashMap<>();
     private final Set<String> namespaces = ConcurrentHashMap.newKeySet();
+    private volatile AdminClient.JobTokenSource jobToken = Optional::empty;
     private final int callsPerSecond;
     private final ClusterSampler sampler = new ClusterSampler(this::connect);
 
@@ -92,6 +93,11 @@ public final class HttpCluster implements ClusterClient, AutoCloseable {
         this.adminToken = adminToken;
     }
 
+    /** From now on, a call that a member refuses is repeated with the token from this source. */
+    public void useJobToken(AdminClient.JobTokenSource source) {
+        jobToken = source;
+    }
+
     private NodeReader reader(String address) {
         return nodes.computeIfAbsent(address, this::connect);
     }
@@ -101,7 +107,7 @@ public final class HttpCluster implements ClusterClient, AutoCloseable {
         LiveServer server = new LiveServer(url, credentials, PATIENCE, ANSWER_LIMIT);
         server.limitRate(callsPerSecond);
         LiveServer anonymous = new LiveServer(url, Credentials.NONE, PATIENCE);
-        AdminClient admin = new AdminClient(server, adminToken);
+        AdminClient admin = new AdminClient(server, adminToken, () -> jobToken.read());
         return new NodeReader(
                 address, anonymous, server, admin, new AtomicReference<>(), this::reader);
     }
@@ -151,13 +157,13 @@ public final class HttpCluster implements ClusterClient, AutoCloseable {
     }
 
     @Override
-    public ContentClient content() {
-        return new HttpContentClient(this::reader);
+    public void stopLoggingSecrets(String address) throws IOException {
+        run(address, node -> node.api().setCoreLogLevel(Nacos3Settings.LEVEL_WITHOUT_SECRETS));
     }
 
     @Override
-    public void stopLoggingSecrets(String address) throws IOException {
-        run(address, node -> node.api().setCoreLogLevel(Nacos3Settings.LEVEL_WITHOUT_SECRETS));
+    public ContentClient content() {
+        return new HttpContentClient(this::reader);
     }
 
     @Override

@@ -10,7 +10,7 @@ leftover_files() {
     [ "$layout" = in-place ] || process=OLD_RELEASE
     printf 'PROGRAMS %s\n' "$dir"/{catamaran,java,tmp,trial,logs,journal*,progress.json*,listen,member.lock,.cache,*.pid}
     [ ! -e "$home/java-17/.catamaran-stamp" ] || echo "PROGRAMS $home/java-17"
-    printf 'SECRETS %s\n' "$dir"/{settings.json,secret-seed,companion,restarted}
+    printf 'SECRETS %s\n' "$dir"/{settings.json,secret-seed,catamaran-admin-token,companion,restarted}
     echo "$process $dir/nacos1"
     printf 'BACKUPS %s\n' "$dir"/backup/{{home,database}-????????T??????Z.{tar,sql},undone.properties}{,.partial,.~*~}
     printf 'OLD_RELEASE %s\n' "$dir"/before-* "$home/data/catamaran-releases" \

@@ -76,7 +76,7 @@ catamaran_stamp() {
 main() {
     case $1 in
     discover | facts | ports | log-if-ended | boot | leftovers | way-back | saved-release | secret-file | copied-java) ;;
-    save-progress | read-progress) ;;
+    save-progress | read-progress | read-token) ;;
     *) await_earlier_action ;;
     esac
     (

@@ -73,6 +73,14 @@ secret_seed() {
         printf seed=; cat "$0"' "$dir/secret-seed" "$1"
 }
 
+# Keeps the members' admin token from standard input beside their settings, and prints what is saved.
+save_token() {
+    as_user sh -ec 'umask 077; dd of="$0.new" conv=fsync status=none; mv "$0.new" "$0"' "$dir/catamaran-admin-token"
+    read_token
+}
+
+read_token() { as_user sh -c '[ ! -e "$0" ] || sed s/^/token=/ "$0"' "$dir/catamaran-admin-token"; }
+
 # Keeps the line on standard input for a driver that takes the job over; without one, removes it.
 save_progress() {
     local json

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.catamaran.registry.settings.JobToken;
 import dev.catamaran.tool.upgrade.container.ContainerLog;
 import dev.catamaran.tool.upgrade.file.Hosts;
 import dev.catamaran.tool.upgrade.platform.Cleanup;
@@ -170,6 +171,14 @@ class NodeScriptTest {
                                 .out()
                                 .lines())
                 .containsExactly("seed=a", "seed=a", "seed=c", "600");
+    }
+
+    @Test
+    void theMembersTokenIsPrivateAndLiesBesideTheirSettings() throws Exception {
+        String script = "umask 022; %1$s; echo a | %2$s; %1$s; stat -c %%a $dir/" + JobToken.FILE;
+
+        assertThat(bash(script.formatted(action("read-token"), action("save-token"))).out().lines())
+                .containsExactly("token=a", "token=a", "600");
     }
 
     @Test

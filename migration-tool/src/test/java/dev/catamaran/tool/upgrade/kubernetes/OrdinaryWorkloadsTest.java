@@ -8,6 +8,7 @@ import dev.catamaran.tool.upgrade.container.FakeContainer;
 import dev.catamaran.tool.upgrade.container.RaftIdentity;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -118,7 +119,7 @@ class OrdinaryWorkloadsTest {
         server.withObject("/resources/limits").put("memory", "2Gi");
         JsonNode pod =
                 templates(workload)
-                        .transitional(Map.of("any", Fixtures.SETTINGS), "any")
+                        .transitional(Map.of("any", Fixtures.SETTINGS), "any", Optional.empty())
                         .template();
         JsonNode quota =
                 yaml(

@@ -27,7 +27,9 @@ class PodTemplatesTest {
     }
 
     private static PodTemplates.WithSecret transitional(ObjectNode set) {
-        return templates(set).transitional(Map.of("nacos-0", SETTINGS), "nacos-companion:8848");
+        return templates(set)
+                .transitional(
+                        Map.of("nacos-0", SETTINGS), "nacos-companion:8848", Optional.empty());
     }
 
     @Test
@@ -136,10 +138,22 @@ class PodTemplatesTest {
                         PodTemplates.digest(
                                 templates(plain())
                                         .transitional(
-                                                Map.of("nacos-1", SETTINGS), "nacos-companion:8848")
+                                                Map.of("nacos-1", SETTINGS),
+                                                "nacos-companion:8848",
+                                                Optional.empty())
                                         .template()))
                 .as("with another Secret")
                 .isNotEqualTo(digest);
+    }
+
+    @Test
+    void theMembersTokenIsOnlyInTheirSecret() {
+        PodTemplates.WithSecret next =
+                templates(plain())
+                        .transitional(Map.of("nacos-0", SETTINGS), "any", Optional.of("the-token"));
+
+        assertThat(next.secret()).containsEntry("catamaran-admin-token", "the-token");
+        assertThat(next.template().toString()).doesNotContain("the-token");
     }
 
     @Test
