@@ -106,7 +106,7 @@ nacos:
   replicaCount: 3
   image: {repository: "${old%:*}", tag: "${old##*:}"}
   plugin: {image: {repository: $plugin, tag: "1.1"}}
-  storage: {type: mysql, db: {host: mysql, name: nacos_devtest, username: nacos, password: nacos}}
+  storage: {type: mysql, db: {host: mysql, name: nacos_devtest, username: chart, password: password-of-the-chart}}
 END
     ! has storage=derby || set -- --set nacos.storage.type=embedded "$@"
     ! has no-claims || set -- --set persistence.enabled=false "$@"

@@ -10,7 +10,8 @@ PASSWORD_HASH='$2a$04$abcdefghijklmnopqrstuuobFaEJANklW4I6zZpcLRbXjrME4Qa2m'
 cat <<SQL
 CREATE DATABASE nacos_devtest CHARACTER SET utf8mb4;
 CREATE USER nacos IDENTIFIED WITH mysql_native_password BY 'nacos';
-GRANT ALL ON nacos_devtest.* TO nacos;
+CREATE USER chart IDENTIFIED WITH mysql_native_password BY 'password-of-the-chart';
+GRANT ALL ON nacos_devtest.* TO nacos, chart;
 USE nacos_devtest;
 $(tar -xzOf "$1" --wildcards 'nacos/conf/*mysql*.sql')
 REPLACE INTO users VALUES ('nacos', '$PASSWORD_HASH', TRUE);

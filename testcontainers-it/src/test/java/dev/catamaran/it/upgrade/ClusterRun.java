@@ -164,6 +164,8 @@ abstract class ClusterRun {
         return ZoneOffset.UTC;
     }
 
+    final SecretSearch secretSearch = new SecretSearch(this);
+
     /** The secrets by name. */
     Map<String, String> secrets() throws IOException {
         return Map.of("the token secret", TOKEN_SECRET, "the admin's password", Logins.PASSWORD);
@@ -823,6 +825,8 @@ abstract class ClusterRun {
         if (arguments != null) {
             List<String> leaks = new ArrayList<>(arguments.leaks());
             leaks.addAll(leaksInFiles());
+            leaks.addAll(secretSearch.leaks());
+            summary.add(secretSearch.summary());
             summary.add("secrets found: " + leaks);
             softly.assertThat(leaks).as("secrets found").isEmpty();
             traceLostWrites();

@@ -185,6 +185,10 @@ public record Scenario(
         if (has(Securing.OPTION)) {
             settings.add(Securing.shortTokens(from));
         }
+        if (from.startsWith("3.")) {
+            // the first servers would log their secrets, in files that the later ones continue
+            settings.add("logging.level.com.alibaba.nacos.core=WARN");
+        }
         if (!has("stock")) {
             settings.add(
                     "management.endpoints.web.exposure.include="
