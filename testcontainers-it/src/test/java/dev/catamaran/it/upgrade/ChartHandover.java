@@ -130,7 +130,7 @@ record ChartHandover(KubernetesSetup run) {
                 run.row.has("argo")
                         ? "helm template nacos chart -f values.yaml %s | $final/git/helm/post-render.sh"
                                 .formatted(values)
-                        : "cat $final/git/manifest.yaml";
+                        : "cat $final/manifest.yaml";
         shell(
                 """
                 kubectl delete statefulset nacos --cascade=orphan

@@ -4,6 +4,7 @@ import dev.catamaran.tool.command.common.ExitCodes;
 import dev.catamaran.tool.command.common.JournalOptions;
 import dev.catamaran.tool.job.Job;
 import dev.catamaran.tool.job.Journal;
+import dev.catamaran.tool.job.NoJournalException;
 import dev.catamaran.tool.model.UpgradeLock;
 import dev.catamaran.tool.upgrade.Canary;
 import dev.catamaran.tool.upgrade.Platform;
@@ -13,7 +14,9 @@ import dev.catamaran.tool.upgrade.live.UpgradeJob;
 import dev.catamaran.tool.upgrade.platform.Cleanup;
 import dev.catamaran.tool.upgrade.platform.Cleanup.Kind;
 import dev.catamaran.tool.upgrade.platform.Cleanup.Leftover;
+import dev.catamaran.tool.upgrade.platform.JobFolders;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -56,7 +59,9 @@ final class UpgradeCleanupCommand implements Callable<Integer> {
 
     @Option(
             names = "--backups",
-            description = "Also remove the backups of the homes and the database.")
+            description =
+                    "Also remove the backups of the homes and the database, and the jobs' copies of"
+                            + " the data.")
     private boolean backups;
 
     @Option(
@@ -82,15 +87,33 @@ final class UpgradeCleanupCommand implements Callable<Integer> {
                                 "cleanup cannot know what your own commands have left. Remove that"
                                         + " by hand");
             }
-            Cleanup cleanup = session.cleanup();
+            Cleanup cleanup;
             List<Leftover> found;
             try {
                 requireEnded(session);
+                cleanup = new JobFolders(jobFolders(session), session.cleanup());
                 found = cleanup.list();
             } catch (IOException | StepFailedException e) {
                 return session.printer().refusal(String.valueOf(e.getMessage()));
             }
             return clean(cleanup, found, session.printer());
+        }
+    }
+
+    private static UpgradeJob job(UpgradeOptions.Session session) {
+        return new UpgradeJob(
+                session.observer(), session.cluster(), session.source(), session.jobs(), "");
+    }
+
+    /** On Kubernetes they are on the driver's claim, which is removed as a whole. */
+    private List<Path> jobFolders(UpgradeOptions.Session session) throws IOException {
+        if (JobLauncher.isNeeded(session.file())) {
+            return List.of();
+        }
+        try (Journal journal = journals.openExisting(System.getenv())) {
+            return job(session).folders(journal);
+        } catch (NoJournalException none) {
+            return List.of();
         }
     }
 
@@ -102,13 +125,7 @@ final class UpgradeCleanupCommand implements Callable<Integer> {
         }
         session.requireLogin();
         Platform platform = session.platformForCheck();
-        UpgradeJob job =
-                new UpgradeJob(
-                        session.observer(),
-                        session.cluster(),
-                        session.source(),
-                        session.jobs(),
-                        "");
+        UpgradeJob job = job(session);
         Optional<Job> own = UpgradeRun.unfinished(journals, job);
         if (own.isPresent()) {
             try (Journal journal = journals.open(System.getenv())) {

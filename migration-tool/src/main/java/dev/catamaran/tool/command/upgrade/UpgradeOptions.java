@@ -2,6 +2,7 @@ package dev.catamaran.tool.command.upgrade;
 
 import dev.catamaran.tool.command.common.AdminLogin;
 import dev.catamaran.tool.live.Credentials;
+import dev.catamaran.tool.upgrade.GitIgnore;
 import dev.catamaran.tool.upgrade.Observer;
 import dev.catamaran.tool.upgrade.Platform;
 import dev.catamaran.tool.upgrade.StepFailedException;
@@ -11,6 +12,7 @@ import dev.catamaran.tool.upgrade.docker.DockerPlatform;
 import dev.catamaran.tool.upgrade.file.Compose;
 import dev.catamaran.tool.upgrade.file.Deployment;
 import dev.catamaran.tool.upgrade.file.DockerRun;
+import dev.catamaran.tool.upgrade.file.EngineDeployment;
 import dev.catamaran.tool.upgrade.file.InvalidFileException;
 import dev.catamaran.tool.upgrade.file.Kubernetes;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
@@ -29,7 +31,9 @@ import dev.catamaran.tool.upgrade.platform.TrialClient;
 import dev.catamaran.tool.upgrade.process.CommandProcess;
 import dev.catamaran.tool.upgrade.process.LoginException;
 import dev.catamaran.tool.upgrade.process.ProcessRunner;
+import dev.catamaran.tool.upgrade.report.ResultsFolder;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,6 +48,7 @@ import picocli.CommandLine.Parameters;
 
 /** The options of every verb that takes an upgrade file. */
 final class UpgradeOptions {
+    private static final String JOBS = "upgrade-jobs";
 
     @Parameters(arity = "0..1", paramLabel = "FILE", description = "The upgrade file.")
     private @Nullable Path source;
@@ -80,7 +85,7 @@ final class UpgradeOptions {
         Path jobs() {
             return file.deployment(Kubernetes.class).isPresent()
                     ? KubernetesPlatform.JOBS
-                    : directory().resolve("upgrade-jobs");
+                    : directory().resolve(JOBS);
         }
 
         /** The session of the file's second job, which shares this one's connections. */
@@ -219,6 +224,7 @@ final class UpgradeOptions {
         }
         Credentials admin = login.credentials(verb);
         String token = login.token(verb);
+        keepOutOfGit(source, file, verb);
         return new Session(
                 source,
                 file,
@@ -227,6 +233,39 @@ final class UpgradeOptions {
                 new HttpCluster(file.contextPath(), admin, token, file.rateLimit()),
                 UpgradePrinter.open(verb, json),
                 accepted());
+    }
+
+    /** Comes before every verb, so that it also protects the folders of earlier runs. */
+    private static void keepOutOfGit(Path source, UpgradeFile file, CommandSpec verb)
+            throws IOException {
+        Path directory = source.toAbsolutePath().resolveSibling(".").normalize();
+        if (Files.isDirectory(directory.resolve(JOBS))) {
+            GitIgnore.protect(directory.resolve(JOBS), List.of());
+        }
+        Optional<Path> own =
+                file.deployment(EngineDeployment.class)
+                        .map(EngineDeployment::dir)
+                        .or(
+                                () ->
+                                        file.deployment(Kubernetes.class)
+                                                .filter(any -> JobLauncher.isNeeded(file))
+                                                .map(Kubernetes::dir))
+                        .map(dir -> directory.resolve(dir).normalize());
+        if (own.isEmpty()) {
+            return;
+        }
+        if (directory.startsWith(own.get())) {
+            throw new ParameterException(
+                    verb.commandLine(),
+                    "dir must be a folder of its own, because Git is told to ignore the secrets in"
+                            + " it. Name one such as catamaran-upgrade, and move any files of an"
+                            + " earlier run there");
+        }
+        if (!JobLauncher.isNeeded(file)) {
+            GitIgnore.protect(own.get(), List.of());
+        } else if (Files.isDirectory(own.get())) {
+            new ResultsFolder(own.get()).protect(line -> {});
+        }
     }
 
     /** Runs a verb as a Job in Kubernetes, with these options too. */

@@ -1,6 +1,8 @@
 package dev.catamaran.tool.upgrade.compose;
 
+import dev.catamaran.tool.upgrade.GitIgnore;
 import dev.catamaran.tool.upgrade.Handover;
+import dev.catamaran.tool.upgrade.container.ComposeChanges;
 import dev.catamaran.tool.upgrade.container.Container;
 import dev.catamaran.tool.upgrade.container.DefinitionFindings;
 import dev.catamaran.tool.upgrade.container.DockerEngine;
@@ -10,6 +12,7 @@ import dev.catamaran.tool.upgrade.traffic.Bash;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +41,10 @@ record ComposeHandover(DockerEngine engine, Workspace workspace, Containers cont
                         .formatted(workspace.folder(), workspace.sources().get(0));
         ComposeModel model =
                 ComposeModel.resolve(engine, Optional.of(compose.project()), workspace.sources());
-        List<Finding> all = new ArrayList<>();
+        List<Finding> all =
+                new ArrayList<>(
+                        secretsInGit(workspace.sources().get(0).resolveSibling(".env")).stream()
+                                .toList());
         boolean differs = false;
         for (Map.Entry<String, String> node : compose.services().entrySet()) {
             String service = node.getValue();
@@ -56,6 +62,21 @@ record ComposeHandover(DockerEngine engine, Workspace workspace, Containers cont
             all.addAll(findings.all());
         }
         return new Result(all, List.of(), differs);
+    }
+
+    /** The handover has the operator append secrets to this file, outside the driver's folder. */
+    static Optional<Finding> secretsInGit(Path variables) throws IOException, InterruptedException {
+        boolean hasSecrets =
+                Files.exists(variables)
+                        && Files.readAllLines(variables, StandardCharsets.ISO_8859_1).stream()
+                                .anyMatch(ComposeChanges::isSecretLine);
+        return new Finding(
+                        "",
+                        "secrets-in-git",
+                        variables + " now holds the servers' secrets, and git add would take it",
+                        "in that folder, run: git rm -f --cached --ignore-unmatch .env && echo"
+                                + " /.env >>.gitignore")
+                .when(hasSecrets && GitIgnore.wouldTake(variables));
     }
 
     private boolean differs(String service, Container container)

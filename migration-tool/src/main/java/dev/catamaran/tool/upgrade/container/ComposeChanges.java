@@ -67,6 +67,11 @@ public final class ComposeChanges {
         }
     }
 
+    /** Whether a line of a {@code .env} is one of those that {@link #write} saves. */
+    public static boolean isSecretLine(String line) {
+        return line.matches("\\w+_OF_\\w+=\".*");
+    }
+
     /** A health check may hold a secret, so its change is only described. */
     public void noteHealthCheck() {
         remark = " In the healthcheck, also " + ServerApi.healthPathAdvice() + ".";

@@ -28,6 +28,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class FinalFiles {
 
     static final String MANIFEST = "nacos2.yaml";
+    static final String WITH_CONFIG_MAPS = "manifest.yaml";
     static final String SECRET = "nacos2-secret.yaml";
     static final String VALUES = "values.yaml";
 
@@ -223,7 +224,11 @@ final class FinalFiles {
         return changed;
     }
 
-    /** The files that describe the upgraded pods without the driver's Secret, for Git. Pure. */
+    /**
+     * The files that describe the upgraded pods without the driver's Secret. Those in {@link
+     * #FOLDER} are for Git. They hold only the driver's changes, because any of the operator's own
+     * values may be a secret. Pure.
+     */
     static final class ForGit {
 
         static final String FOLDER = "git";
@@ -234,7 +239,7 @@ final class FinalFiles {
         private ForGit() {}
 
         /**
-         * The files' texts by their paths.
+         * The files' texts by their paths below the final folder.
          *
          * @param before the workload that ran the earlier release
          * @param after the workload as it is now, without the hold
@@ -260,27 +265,27 @@ final class FinalFiles {
 
             Map<String, String> files = new LinkedHashMap<>();
             files.put(
-                    "manifest.yaml",
+                    WITH_CONFIG_MAPS,
                     """
-                    # Nacos as it runs now, in place of your manifest. It needs volumes.yaml, and these Secrets: %s.
-                    # Like your own files, it has any password that they keep in a ConfigMap or in the template.
+                    # Nacos as it runs now, in place of your manifest. It needs git/volumes.yaml, and these Secrets: %s.
+                    # Keep it out of Git: it has any password that a ConfigMap or the template holds.
                     """
                                     .formatted(
                                             String.join(", ", referred(after.template(), "secret")))
                             + documents(own));
             files.put(
-                    "volumes.yaml",
+                    FOLDER + "/volumes.yaml",
                     """
                     # The plugins and the claim that the driver has added, if any. A new installation needs them first.
                     # Apply them with kubectl apply --server-side, since plugins are too large for an annotation or a Helm release.
                     """
                             + documents(added.isEmpty() ? List.of(emptyList()) : added));
             files.put(
-                    "from-" + earlierRelease + "/kustomization.yaml",
+                    FOLDER + "/from-" + earlierRelease + "/kustomization.yaml",
                     component(before, after, services));
-            files.put("helm/values.yaml", values(Json.text(after.nacos(), "/image")));
-            files.put("helm/plugin.yaml", Resources.text("kubernetes/helm-plugin.yaml"));
-            files.put("helm/post-render.sh", Resources.text("kubernetes/post-render.sh"));
+            files.put(FOLDER + "/helm/values.yaml", values(Json.text(after.nacos(), "/image")));
+            files.put(FOLDER + "/helm/plugin.yaml", Resources.text("kubernetes/helm-plugin.yaml"));
+            files.put(FOLDER + "/helm/post-render.sh", Resources.text("kubernetes/post-render.sh"));
             return files;
         }
 

@@ -3,8 +3,8 @@ package dev.catamaran.tool.upgrade.kubernetes;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.catamaran.registry.settings.SavedText;
-import dev.catamaran.tool.companion.PrivateFile;
 import dev.catamaran.tool.live.Credentials;
+import dev.catamaran.tool.upgrade.GitIgnore;
 import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.StepFailedException.Refused;
 import dev.catamaran.tool.upgrade.Ticker;
@@ -12,12 +12,12 @@ import dev.catamaran.tool.upgrade.file.Kubernetes;
 import dev.catamaran.tool.upgrade.file.TargetPlugins;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
 import dev.catamaran.tool.upgrade.plan.Finding;
+import dev.catamaran.tool.upgrade.report.ResultsFolder;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -323,21 +323,20 @@ public final class JobLauncher {
 
     /** Copies the results to this machine, and returns the verb's output. */
     private String fetch(Pod pod) throws IOException, InterruptedException {
-        Path dir = source.toAbsolutePath().resolveSibling(target.dir()).normalize();
+        ResultsFolder folder =
+                new ResultsFolder(source.toAbsolutePath().resolveSibling(target.dir()).normalize());
+        // nothing is for Git until all files are here
+        GitIgnore.protect(folder.root(), List.of());
         String printOut =
                 "cat %s/runs/$%s/out".formatted(Workspace.MOUNTED, DriverJob.RUN_VARIABLE);
         String out = inPod(pod, printOut);
         Stream<String> listed = inPod(pod, RESULTS).lines();
         for (String result : listed.filter(line -> line.matches("\\w+(/\\w[\\w.-]*)+")).toList()) {
-            Path copy = dir.resolve(result);
-            Files.createDirectories(copy.resolveSibling(".").normalize());
             String path = Workspace.MOUNTED + "/" + result;
-            PrivateFile.replace(copy, inPod(pod, "cat " + path).getBytes(UTF_8));
-            if (result.endsWith(".sh")) {
-                Files.setPosixFilePermissions(copy, PosixFilePermissions.fromString("rwx------"));
-            }
-            out = replacePath(out, path, copy);
+            out = replacePath(out, path, folder.save(result, inPod(pod, "cat " + path)));
         }
+        folder.removeOutdatedManifest();
+        folder.protect(progress);
         return replacePath(out, FILE, source);
     }
 

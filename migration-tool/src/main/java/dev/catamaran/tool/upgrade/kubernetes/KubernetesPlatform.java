@@ -462,7 +462,7 @@ public final class KubernetesPlatform implements ServerControl {
         for (var one :
                 FinalFiles.ForGit.of(with.workload(), earlier, after, own, configMaps, claims)
                         .entrySet()) {
-            workspace.writeFinal(FinalFiles.ForGit.FOLDER + "/" + one.getKey(), one.getValue());
+            workspace.writeFinal(one.getKey(), one.getValue());
         }
     }
 

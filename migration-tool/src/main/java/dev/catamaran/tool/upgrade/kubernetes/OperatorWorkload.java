@@ -115,8 +115,8 @@ final class OperatorWorkload {
 
     static String advice(Kubernetes target) {
         if (!target.plugins().jars().isEmpty()) {
-            return "Leave the Nacos operator stopped. Its resource cannot describe the plugins, so it would restart the pods without them. Use %s/%s/%s/manifest.yaml from now on."
-                    .formatted(target.dir(), Workspace.FINAL, FinalFiles.ForGit.FOLDER);
+            return "Leave the Nacos operator stopped. Its resource cannot describe the plugins, so it would restart the pods without them. Use %s/%s/%s from now on."
+                    .formatted(target.dir(), Workspace.FINAL, FinalFiles.WITH_CONFIG_MAPS);
         }
         return ("Before you start the Nacos operator again, change its resource, or it restores the"
                     + " old release: kubectl -n %s patch nacos %s --type=merge --patch-file %s. The"

@@ -170,7 +170,7 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
 
     /** For dry runs: the template that comes between the operator's and the target's. */
     WithSecret interim(ContainerSettings settings, boolean hasMembers) {
-        return hasMembers ? transitional(Map.of("any", settings), "any") : idle();
+        return hasMembers ? transitional(Map.of("any", settings), "any", Optional.empty()) : idle();
     }
 
     /** The template that stays. */
@@ -561,13 +561,17 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
 
     /**
      * Has the operator's own source fill each {@link ImageVariables#PRIVATE private} variable, so
-     * that changing the secret there still works. Returns the variables that remain to be set.
+     * that changing the secret there still works. A value in the template itself moves to the
+     * driver's Secret, since the changes to the template go to Git. Returns the variables that
+     * remain to be set.
      */
     private Map<String, String> renameSecrets(ObjectNode container, Map<String, String> variables) {
         Map<String, String> rest = new TreeMap<>(variables);
         for (String name : ImageVariables.TRACED) {
             String renamed = ImageVariables.PRIVATE + name;
-            if (!workload.gives(name) || !workload.variable(name).equals(variables.get(renamed))) {
+            if (!workload.gives(name)
+                    || !workload.variable(name).equals(variables.get(renamed))
+                    || Json.named(container.path("env"), name).has("value")) {
                 continue;
             }
             rest.remove(renamed);

@@ -9,6 +9,7 @@ import dev.catamaran.tool.job.LeaseKeeper;
 import dev.catamaran.tool.job.Worker;
 import dev.catamaran.tool.security.SecurityState;
 import dev.catamaran.tool.upgrade.ClusterClient;
+import dev.catamaran.tool.upgrade.GitIgnore;
 import dev.catamaran.tool.upgrade.JobProgress;
 import dev.catamaran.tool.upgrade.Observer;
 import dev.catamaran.tool.upgrade.Platform;
@@ -25,7 +26,6 @@ import dev.catamaran.tool.upgrade.watch.Event;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,7 +56,7 @@ public record UpgradeJob(
     private static final String CLUSTER = "cluster";
     private static final String FOLDER = "folder";
     private static final String LAYOUT = "layout";
-    private static final int MAX_UNFINISHED = 10_000;
+    private static final int MAX_JOBS = 10_000;
 
     /**
      * How a run ended, and where its report is.
@@ -88,11 +88,7 @@ public record UpgradeJob(
      */
     public Optional<Job> unfinished(Journal journal) throws IOException, StepFailedException {
         Set<JobState> open = Set.of(JobState.QUEUED, JobState.RUNNING, JobState.FAILED);
-        Optional<Job> job =
-                journal.jobs(open, MAX_UNFINISHED).stream()
-                        .filter(one -> one.verb().equals(VERB))
-                        .filter(one -> cluster().equals(one.arguments().get(CLUSTER)))
-                        .findFirst();
+        Optional<Job> job = jobs(journal, open).findFirst();
         if (job.isPresent() && job.get().state() == JobState.RUNNING && job.get().claim().live()) {
             throw held(job.get());
         }
@@ -194,7 +190,10 @@ public record UpgradeJob(
         Claim claim = claim(journal, id, resumes ? unfinished : Optional.empty());
         Job job = journal.job(id).orElseThrow();
         Path folder = folder(job);
-        makePrivate(folder);
+        GitIgnore.protect(folder, List.of());
+        for (Path earlier : folders(journal)) {
+            GitIgnore.protect(earlier, List.of());
+        }
         JournalStore store = JournalStore.of(job, claim, folder, version);
         store.save(progress);
         if (unfinished.isPresent() && !resumes) {
@@ -256,15 +255,18 @@ public record UpgradeJob(
         return Path.of(job.arguments().getOrDefault(FOLDER, ""), job.id());
     }
 
-    private static void makePrivate(Path folder) throws IOException {
-        Files.createDirectories(folder.resolveSibling(".").normalize());
-        if (!Files.isDirectory(folder)) {
-            // the export and the output of commands may hold secrets
-            Files.createDirectory(
-                    folder,
-                    PosixFilePermissions.asFileAttribute(
-                            PosixFilePermissions.fromString("rwx------")));
-        }
+    /** The folders of this cluster's jobs, as far as they are on this machine. */
+    public List<Path> folders(Journal journal) throws IOException {
+        return jobs(journal, Set.of(JobState.values()))
+                .map(UpgradeJob::folder)
+                .filter(Files::isDirectory)
+                .toList();
+    }
+
+    private Stream<Job> jobs(Journal journal, Set<JobState> states) throws IOException {
+        return journal.jobs(states, MAX_JOBS).stream()
+                .filter(one -> one.verb().equals(VERB))
+                .filter(one -> cluster().equals(one.arguments().get(CLUSTER)));
     }
 
     private String create(Journal journal, Driver.Options options) throws IOException {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.catamaran.tool.upgrade.Git;
 import dev.catamaran.tool.upgrade.compose.Workspace.Stage;
 import dev.catamaran.tool.upgrade.container.Container;
 import dev.catamaran.tool.upgrade.container.ContainerLog;
@@ -319,5 +320,20 @@ class ComposeTest {
                 .doesNotContain(FakeContainer.TOKEN, " word", "one-of-us", "JVM_XMX", "restart");
         assertThat(workspace.saved().read("secrets.env"))
                 .contains("MYSQL_SERVICE_PASSWORD_OF_NACOS1=\"pa\\$\\$ word\"");
+    }
+
+    @Test
+    void theHandoverRefusesADotEnvWithSecretsThatGitWouldTake() throws Exception {
+        Path variables = Files.writeString(folder.resolve(".env"), "NACOS_VERSION=v2.5.2\n");
+        Git git = Git.init(folder);
+        git.shell("git add .env");
+        assertThat(ComposeHandover.secretsInGit(variables)).isEmpty();
+
+        git.write(".env", "PRIVATE_NACOS_AUTH_TOKEN_OF_NACOS1=\"secret\"\n");
+        git.write(".gitignore", ".env\n");
+        String remedy = ComposeHandover.secretsInGit(variables).orElseThrow().remedy();
+
+        git.shell(remedy.substring(remedy.indexOf("git rm")));
+        assertThat(ComposeHandover.secretsInGit(variables)).isEmpty();
     }
 }

@@ -334,7 +334,7 @@ class KubernetesScenarioTest extends ScenarioContract {
         handsOver = true;
         passes(Way.ROLLING, Direction.FORWARD, "2.2.3", "2.5.2");
 
-        assertThat(setup.finalFiles.get("git/manifest.yaml"))
+        assertThat(setup.finalFiles.get("manifest.yaml"))
                 .contains(
                         "host: mysql", "kind: Service", "type: RollingUpdate", RolloutHold.APPLIED)
                 .doesNotContain("partition", RolloutHold.OPEN);
@@ -345,7 +345,8 @@ class KubernetesScenarioTest extends ScenarioContract {
                         (name, text) ->
                                 assertThat(
                                                 name.startsWith("git/")
-                                                        && text.contains(FakeContainer.TOKEN))
+                                                        && (text.contains(FakeContainer.TOKEN)
+                                                                || text.contains("host: mysql")))
                                         .isFalse());
     }
 

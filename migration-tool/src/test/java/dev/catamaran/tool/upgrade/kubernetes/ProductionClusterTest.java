@@ -134,22 +134,8 @@ class ProductionClusterTest {
         Workload workload =
                 new Workload(set, "server")
                         .withVariables(Map.of("NACOS_AUTH_TOKEN", Fixtures.TOKEN));
-        ContainerSettings settings =
-                new ContainerSettings(
-                        Fixtures.SETTINGS.process(),
-                        Fixtures.SETTINGS.report(),
-                        Map.of(),
-                        Map.of(
-                                "NACOS_AUTH_TOKEN",
-                                "unused",
-                                "PRIVATE_NACOS_AUTH_TOKEN",
-                                Fixtures.TOKEN),
-                        Map.of(),
-                        Map.of());
 
-        PodTemplates.WithSecret next =
-                new PodTemplates(workload, Fixtures.TARGET, Fixtures.NODES)
-                        .release(settings, "nacos:3", "3.1.1");
+        PodTemplates.WithSecret next = nacos3(workload);
 
         JsonNode env = Json.container(next.template(), "server").path("env");
         assertThat(next.secret()).doesNotContainValue(Fixtures.TOKEN);
@@ -202,5 +188,43 @@ class ProductionClusterTest {
         assertThat(JobLauncher.mayHaveRun(yaml("status: {failed: 1}"), pending)).isTrue();
         assertThat(JobLauncher.mayHaveRun(yaml("status: {}"), onFailedNode)).isTrue();
         assertThat(JobLauncher.mayHaveRun(yaml("status: {active: 1}"), pending)).isFalse();
+    }
+
+    @Test
+    void aSecretInTheTemplateItselfMovesToTheDriversSecret() {
+        PodTemplates.setVariable(server(set), "NACOS_AUTH_TOKEN", Fixtures.TOKEN);
+        Workload workload =
+                new Workload(set, "server")
+                        .withVariables(Map.of("NACOS_AUTH_TOKEN", Fixtures.TOKEN));
+
+        PodTemplates.WithSecret next = nacos3(workload);
+
+        assertThat(FinalFiles.changes(workload, next.template()).toString())
+                .doesNotContain(Fixtures.TOKEN);
+        assertThat(
+                        Json.named(
+                                Json.container(next.template(), "server").path("env"),
+                                "NACOS_AUTH_TOKEN"))
+                .isEmpty();
+        assertThat(next.secret())
+                .containsEntry("PRIVATE_NACOS_AUTH_TOKEN", Fixtures.TOKEN)
+                .containsEntry("NACOS_AUTH_TOKEN", "unused");
+    }
+
+    private static PodTemplates.WithSecret nacos3(Workload workload) {
+        ContainerSettings settings =
+                new ContainerSettings(
+                        Fixtures.SETTINGS.process(),
+                        Fixtures.SETTINGS.report(),
+                        Map.of(),
+                        Map.of(
+                                "NACOS_AUTH_TOKEN",
+                                "unused",
+                                "PRIVATE_NACOS_AUTH_TOKEN",
+                                Fixtures.TOKEN),
+                        Map.of(),
+                        Map.of());
+        return new PodTemplates(workload, Fixtures.TARGET, Fixtures.NODES)
+                .release(settings, "nacos:3", "3.1.1");
     }
 }

@@ -10,6 +10,7 @@ import dev.catamaran.tool.job.JobState;
 import dev.catamaran.tool.job.Journal;
 import dev.catamaran.tool.job.JournalPlace;
 import dev.catamaran.tool.upgrade.ClusterClient;
+import dev.catamaran.tool.upgrade.Git;
 import dev.catamaran.tool.upgrade.Observer;
 import dev.catamaran.tool.upgrade.Platform;
 import dev.catamaran.tool.upgrade.Simulation;
@@ -20,6 +21,8 @@ import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
 import dev.catamaran.tool.upgrade.file.UpgradeFileReader;
 import dev.catamaran.tool.upgrade.plan.Step;
+import dev.catamaran.tool.upgrade.platform.Cleanup;
+import dev.catamaran.tool.upgrade.platform.JobFolders;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -179,6 +183,45 @@ class UpgradeJobTest {
                     .isEqualTo(Outcome.UPGRADED);
             assertThat(ending.result().progress().done().get(4).node()).isEqualTo(node);
             assertThat(ending.report().orElseThrow()).content().contains("ended with exit code 1");
+        }
+    }
+
+    @Test
+    void gitTakesNothingOfAJobAndACleanupRemovesItsCopiesOfData() throws Exception {
+        Git git = Git.init(folder);
+        try (Journal journal = Journal.open(JournalPlace.file(folder.resolve(".git/journal")))) {
+            Path earlier = folder.resolve(run(journal, "backup", false, commands).job());
+            Files.delete(earlier.resolve(".gitignore"));
+            run(journal, "backup", true, commands);
+            assertThat(git.untracked()).isEmpty();
+
+            assertThat(earlier.resolve("before.jsonl")).exists();
+            Cleanup cleanup = new JobFolders(job().folders(journal), new NothingLeft());
+            cleanup.remove(
+                    cleanup.list().stream()
+                            .filter(one -> one.isRemovable(Set.of(Cleanup.Kind.BACKUPS)))
+                            .toList(),
+                    line -> {});
+            assertThat(earlier.toFile().list())
+                    .containsExactlyInAnyOrder(
+                            ".gitignore",
+                            "driver.log",
+                            "progress.json",
+                            "report.html",
+                            "timeline.jsonl");
+            assertThat(cleanup.list()).isEmpty();
+        }
+    }
+
+    private record NothingLeft() implements Cleanup {
+        @Override
+        public List<Leftover> list() {
+            return List.of();
+        }
+
+        @Override
+        public void remove(List<Leftover> chosen, Consumer<String> log) {
+            assertThat(chosen).isEmpty();
         }
     }
 
