@@ -1,9 +1,11 @@
 package dev.catamaran.tool.companion;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.catamaran.registry.settings.NacosProperties;
 import dev.catamaran.registry.settings.SavedText;
+import dev.catamaran.tool.home.DurableFiles;
 import dev.catamaran.tool.home.TreeManifest;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** The log configuration of a 1.x home, which the next servers do not get. */
+/** The log configuration of a home. The next servers get their own release's in its place. */
 final class HomeExtras {
 
     /** The start of the SHA-256, without white space, of each file that 1.3.0 to 3.2.2 shipped. */
@@ -29,18 +31,38 @@ final class HomeExtras {
                     "1d9c12bc84b767e8",
                     "e10c35ca90389c3c");
 
+    private static final String KEY = "conf/nacos-logback.xml";
+    private static final String END = "</configuration>";
+    private static final String WITHOUT_SECRETS =
+            """
+                <!-- catamaran: at INFO, this logger prints the token secret and the server identity -->
+                <logger name="com.alibaba.nacos.core" level="WARN"/>
+            """;
+
     private HomeExtras() {}
+
+    /**
+     * Repeats {@link Nacos3Settings#CORE_LOG_LEVEL} in a distribution's own file, because Logback
+     * forgets that setting when it reloads an edited file.
+     */
+    static void hideSecrets(Path distribution) throws IOException {
+        Path file = distribution.resolve(KEY);
+        if (Files.isRegularFile(file)) {
+            String text = Files.readString(file, ISO_8859_1).replace(WITHOUT_SECRETS, "");
+            DurableFiles.replace(
+                    file, text.replace(END, WITHOUT_SECRETS + END).getBytes(ISO_8859_1));
+        }
+    }
 
     static List<Setting> fates(Path home, NacosProperties settings) throws IOException {
         List<Setting> fates = new ArrayList<>();
-        String key = "conf/nacos-logback.xml";
-        Path file = home.resolve(logConfiguration(settings, key));
+        Path file = home.resolve(logConfiguration(settings, KEY));
         if (Files.isRegularFile(file)) {
             fates.add(
                     STOCK_LOG_CONFIGURATIONS.contains(digest(Files.readAllBytes(file)))
-                            ? Setting.unnecessary(key, file.toString(), "it is the stock file")
+                            ? Setting.unnecessary(KEY, file.toString(), "it is the stock file")
                             : Setting.lost(
-                                    key,
+                                    KEY,
                                     file.toString(),
                                     "it was changed, and Nacos 2.x logs by its own file; repeat the"
                                             + " change there"));
@@ -57,7 +79,11 @@ final class HomeExtras {
     }
 
     private static String digest(byte[] file) {
-        byte[] text = SavedText.decode(file).replaceAll("\\s", "").getBytes(UTF_8);
+        byte[] text =
+                SavedText.decode(file)
+                        .replace(WITHOUT_SECRETS, "")
+                        .replaceAll("\\s", "")
+                        .getBytes(UTF_8);
         return TreeManifest.sha256(text).substring(0, 16);
     }
 }

@@ -125,6 +125,7 @@ public final class SuccessorSettings {
         }
         Map<String, String> overrides = Map.of();
         if (NacosReleases.isNacos3(nacos.version())) {
+            HomeExtras.hideSecrets(folder);
             String saved = environment.getOrDefault(ProcessSettings.VARIABLE, "");
             Nacos3Settings.convert(
                     settings,

@@ -537,6 +537,24 @@ class SettingsReportTest {
                 .contains("\"logging.level.com.alibaba.nacos.core\":\"WARN\"");
     }
 
+    @Test
+    void theLogConfigurationOfNacos3HidesItsSecretsAfterAReloadToo() throws Exception {
+        release = "2.5.1";
+        ProcessSettings process = process("", "", "");
+        Path file = writeFor3(process, true).resolve("conf/nacos-logback.xml");
+        Files.writeString(file, "<configuration>\n</configuration>\n");
+
+        writeFor3(process, true);
+        writeFor3(process, true);
+
+        assertThat(file)
+                .content()
+                .containsOnlyOnce(
+                        "<logger name=\"com.alibaba.nacos.core\" level=\"WARN\"/>\n"
+                                + "</configuration>")
+                .containsOnlyOnce("<logger");
+    }
+
     private Path writeFor3(ProcessSettings process, boolean inPlace) throws Exception {
         write("member/bin/startup.sh", "");
         environment.put(
