@@ -108,6 +108,11 @@ public final class NacosApi implements AutoCloseable {
         return send("GET", path, parameters);
     }
 
+    /** Reads as the test's observer, which the driver does not take for an operator's script. */
+    public Reply observe(String path, Map<String, String> parameters) throws IOException {
+        return send("GET", path, parameters, Map.of("User-Agent", "Catamaran-Test"));
+    }
+
     /**
      * Reads {@code path} as another member would: a server that wants a login opens to it.
      *

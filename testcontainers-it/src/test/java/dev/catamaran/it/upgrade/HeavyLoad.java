@@ -160,10 +160,10 @@ final class HeavyLoad {
         for (NacosApi server : servers) {
             try {
                 paused |=
-                        server.get("/v1/ns/operator/switches", Map.of())
+                        server.observe("/v1/ns/operator/switches", Map.of())
                                 .text()
                                 .contains("\"healthCheckEnabled\":false");
-                String nodes = server.get("/v1/core/cluster/nodes", Map.of()).text();
+                String nodes = server.observe("/v1/core/cluster/nodes", Map.of()).text();
                 allUp &= nodes.split("\"state\":\"UP\"", -1).length > servers.size();
             } catch (IOException down) {
                 allUp = false;

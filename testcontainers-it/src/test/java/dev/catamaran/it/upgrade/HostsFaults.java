@@ -195,7 +195,7 @@ final class HostsFaults {
         String script =
                 """
                 for ip; do
-                    curl --noproxy '*' -sm 2 "http://$ip:8848/nacos/v1/ns/operator/switches" |
+                    curl -A Catamaran-Test --noproxy '*' -sm 2 "http://$ip:8848/nacos/v1/ns/operator/switches" |
                         grep -q '"pushEnabled":true' || echo "pushes of $ip"
                     for port in 8848 9848; do
                         timeout 1 bash -c ": </dev/tcp/$ip/$port" 2>/dev/null || echo "$ip:$port"

@@ -89,7 +89,10 @@ record OperatorEdits(String service, String offlineIp, String reweightedIp) {
         Map<String, String> query = new HashMap<>(values);
         query.put("serviceName", "DEFAULT_GROUP@@" + service);
         query.put("port", "" + PORT);
-        NacosApi.Reply reply = server.send(method, path, query);
+        NacosApi.Reply reply =
+                method.equals("GET")
+                        ? server.observe(path, query)
+                        : server.send(method, path, query);
         if (!reply.isOk()) {
             throw new IOException(method + " " + path + ": " + reply);
         }

@@ -134,6 +134,10 @@ final class Probes {
         http.setConnectTimeout((int) LIMIT.toMillis());
         http.setReadTimeout((int) LIMIT.toMillis());
         http.setRequestProperty("Accept", "*/*");
+        if (method.equals("GET") && path.contains("/ns/")) {
+            // the driver would take it for a script that may read the fields which 2.x drops
+            http.setRequestProperty("User-Agent", "Catamaran-Test");
+        }
         if (!token.isEmpty()) {
             http.setRequestProperty("Authorization", "Bearer " + token);
         }

@@ -108,7 +108,7 @@ final class SameInstallation {
     private List<String> content() throws IOException {
         return onAll(
                 """
-                get() { curl -fsSm 10 -H "Authorization: Bearer $token" -o /run/answer "localhost:8848/nacos/v1/$1"; }
+                get() { curl -A Catamaran-Test -fsSm 10 -H "Authorization: Bearer $token" -o /run/answer "localhost:8848/nacos/v1/$1"; }
                 token=$(curl -fsSm 10 localhost:8848/nacos/v1/auth/users/login -d @/root/login | sed -E 's/.*"accessToken":"([^"]+)".*/\\1/')
                 for path in 'cs/configs?dataId=application.yaml&group=DEFAULT_GROUP' 'cs/configs?search=blur&dataId=&group=&tenant=*&pageNo=1&pageSize=99' 'auth/users?search=accurate&pageNo=1&pageSize=99' console/namespaces; do
                     get "$path"; sha256sum /run/answer

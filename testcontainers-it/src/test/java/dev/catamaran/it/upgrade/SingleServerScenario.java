@@ -38,10 +38,10 @@ record SingleServerScenario(ClusterRun run, Scenario row) {
     /** What verify does not cover. The driver's gate compares the switches. */
     private static final String READ =
             """
-            call GET "cs/history?search=accurate&$config" | grep -o '"opType":"[IU]' | wc -l
-            call GET "cs/configs?beta=true&$config" | grep -o '"content":"[^"]*"'
-            call GET 'auth/users?search=accurate&pageNo=1&pageSize=9' | grep -o '"username":"[^"]*"' | sort
-            call GET 'auth/permissions?search=accurate&pageNo=1&pageSize=9&role=writers' | grep -o '"resource":"[^"]*"' | sort
+            call GET "cs/history?search=accurate&$config" -A Catamaran-Test | grep -o '"opType":"[IU]' | wc -l
+            call GET "cs/configs?beta=true&$config" -A Catamaran-Test | grep -o '"content":"[^"]*"'
+            call GET 'auth/users?search=accurate&pageNo=1&pageSize=9' -A Catamaran-Test | grep -o '"username":"[^"]*"' | sort
+            call GET 'auth/permissions?search=accurate&pageNo=1&pageSize=9&role=writers' -A Catamaran-Test | grep -o '"resource":"[^"]*"' | sort
             """;
 
     private static final String READ_DEFAULT_NAMESPACE =

@@ -597,7 +597,7 @@ final class Workload {
         for (String service : services) {
             long from = clock.now();
             NacosApi.Reply reply =
-                    server.get(
+                    server.observe(
                             "/v1/ns/instance/list",
                             Map.of("serviceName", "DEFAULT_GROUP@@" + service));
             if (!reply.isOk()) {
