@@ -52,7 +52,7 @@ for name in planted.yaml same.yaml busy.yaml; do
     await call "cs/configs?tenant=shop&group=G&dataId=$name&accessToken=hidden-token" -A shop/1.0
 done
 call 'cs/configs?group=G&dataId=absent.yaml' || true
-call 'ns/instance/list?serviceName=orders'
+call 'ns/instance/list?serviceName=orders' -A Nacos-Java-Client:v1.4.7
 call 'ns/service/list?pageNo=1&pageSize=10'
 while sleep 2; do call 'cs/configs?tenant=shop&group=G&dataId=busy.yaml' -d "content=$((RANDOM % 2))" || true; done &
 # Tomcat buffers the log.
