@@ -128,6 +128,12 @@ public record Instances(Transport transport, ServerKind kind) {
         return withFields("PUT", adminPath(), instance, instance.enabled());
     }
 
+    /** The request that sets the health of an instance without a health checker on Nacos 1.x. */
+    public ServerCall healthUpdate(InstanceRecord instance) {
+        return call("PUT", "/v1/ns/health/instance", instance)
+                .inQuery("healthy", Boolean.toString(instance.healthy()));
+    }
+
     /** Asks the server to remove a service, which it refuses unless that is empty. */
     public void removeIfEmpty(ServiceKey service) throws IOException {
         ServerCall call = ServerCall.of("DELETE", Interface.of(kind).service());
