@@ -81,8 +81,11 @@ final class SecretSearch {
                 secrets.add(secret.getValue());
             }
         }
-        List<Path> logs =
-                ClusterRun.filesIn(run.logs()).stream().filter(SecretSearch::isLogFile).toList();
+        List<Path> logs = new ArrayList<>(ClusterRun.filesIn(run.logs()));
+        // the chart keeps its servers' logs on their volumes
+        Path volumes = run.folder.resolve("volumes");
+        logs.addAll(Files.isDirectory(volumes) ? ClusterRun.filesIn(volumes) : List.of());
+        logs.removeIf(file -> !isLogFile(file));
         for (Path log : logs) {
             search(log, PRINTED);
         }
