@@ -185,6 +185,24 @@ public final class ConfigClient {
         return false;
     }
 
+    /**
+     * Whether the server stores a config under this key in encrypted form. It publishes one there,
+     * and deletes it again.
+     */
+    public boolean encrypts(ConfigKey unused) throws IOException {
+        Config probe = Config.of(unused, "catamaran probe");
+        publish(probe);
+        try {
+            JsonNode json = server.call(detail(unused)).json();
+            JsonNode config = isV3 ? json.path("data") : json;
+            // the MD5 is that of the stored text
+            return text(config, "content").equals(probe.content())
+                    && !List.of("", probe.md5()).contains(text(config, "md5"));
+        } finally {
+            delete(unused);
+        }
+    }
+
     /** The content that an application gets, which a server reads from its own files. */
     public Optional<String> readAsClient(ConfigKey key) throws IOException {
         ServedConfig config = new ServedConfig(key.group(), key.dataId(), kind);

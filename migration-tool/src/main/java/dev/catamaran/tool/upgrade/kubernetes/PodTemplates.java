@@ -4,6 +4,7 @@ import static dev.catamaran.tool.upgrade.kubernetes.Workload.DATA;
 import static dev.catamaran.tool.upgrade.kubernetes.Workload.mountPath;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.catamaran.registry.settings.JobToken;
 import dev.catamaran.tool.companion.ImageVariables;
 import dev.catamaran.tool.live.nacos.ServerApi;
 import dev.catamaran.tool.release.NacosReleases;
@@ -105,8 +106,10 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
      * stopped server's data, and a deleted pod returns as what it was.
      *
      * @param settings of each pod
+     * @param token the members' admin token
      */
-    WithSecret transitional(Map<String, ContainerSettings> settings, String companion) {
+    WithSecret transitional(
+            Map<String, ContainerSettings> settings, String companion, Optional<String> token) {
         ObjectNode template = base();
         ObjectNode nacos = nacos(template);
         nacos.remove(PROBES);
@@ -136,6 +139,7 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
             byte[] process = pod.getValue().process().toJson();
             secret.put(pod.getKey(), Json.canonical(JsonMapper.shared().readTree(process)));
         }
+        token.ifPresent(text -> secret.put(JobToken.FILE, text));
         return stamped(template, names().servers(), secret);
     }
 
@@ -166,7 +170,7 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
 
     /** For dry runs: the template that comes between the operator's and the target's. */
     WithSecret interim(ContainerSettings settings, boolean hasMembers) {
-        return hasMembers ? transitional(Map.of("any", settings), "any") : idle();
+        return hasMembers ? transitional(Map.of("any", settings), "any", Optional.empty()) : idle();
     }
 
     /** The template that stays. */
@@ -557,13 +561,17 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
 
     /**
      * Has the operator's own source fill each {@link ImageVariables#PRIVATE private} variable, so
-     * that changing the secret there still works. Returns the variables that remain to be set.
+     * that changing the secret there still works. A value in the template itself moves to the
+     * driver's Secret, since the changes to the template go to Git. Returns the variables that
+     * remain to be set.
      */
     private Map<String, String> renameSecrets(ObjectNode container, Map<String, String> variables) {
         Map<String, String> rest = new TreeMap<>(variables);
         for (String name : ImageVariables.TRACED) {
             String renamed = ImageVariables.PRIVATE + name;
-            if (!workload.gives(name) || !workload.variable(name).equals(variables.get(renamed))) {
+            if (!workload.gives(name)
+                    || !workload.variable(name).equals(variables.get(renamed))
+                    || Json.named(container.path("env"), name).has("value")) {
                 continue;
             }
             rest.remove(renamed);

@@ -1,6 +1,7 @@
 package dev.catamaran.tool.upgrade.live;
 
 import dev.catamaran.registry.records.ServiceKey;
+import dev.catamaran.tool.companion.Nacos3Settings;
 import dev.catamaran.tool.live.Credentials;
 import dev.catamaran.tool.live.Parallel;
 import dev.catamaran.tool.live.RefusedException;
@@ -67,6 +68,7 @@ public final class HttpCluster implements ClusterClient, AutoCloseable {
     private final String adminToken;
     private final Map<String, NodeReader> nodes = new ConcurrentHashMap<>();
     private final Set<String> namespaces = ConcurrentHashMap.newKeySet();
+    private volatile AdminClient.JobTokenSource jobToken = Optional::empty;
     private final int callsPerSecond;
     private final ClusterSampler sampler = new ClusterSampler(this::connect);
 
@@ -91,6 +93,11 @@ public final class HttpCluster implements ClusterClient, AutoCloseable {
         this.adminToken = adminToken;
     }
 
+    /** From now on, a call that a member refuses is repeated with the token from this source. */
+    public void useJobToken(AdminClient.JobTokenSource source) {
+        jobToken = source;
+    }
+
     private NodeReader reader(String address) {
         return nodes.computeIfAbsent(address, this::connect);
     }
@@ -100,7 +107,7 @@ public final class HttpCluster implements ClusterClient, AutoCloseable {
         LiveServer server = new LiveServer(url, credentials, PATIENCE, ANSWER_LIMIT);
         server.limitRate(callsPerSecond);
         LiveServer anonymous = new LiveServer(url, Credentials.NONE, PATIENCE);
-        AdminClient admin = new AdminClient(server, adminToken);
+        AdminClient admin = new AdminClient(server, adminToken, () -> jobToken.read());
         return new NodeReader(
                 address, anonymous, server, admin, new AtomicReference<>(), this::reader);
     }
@@ -147,6 +154,11 @@ public final class HttpCluster implements ClusterClient, AutoCloseable {
     @Override
     public Duration tokenLifetime(String address) throws IOException {
         return at(address, node -> node.server().tokenLifetime());
+    }
+
+    @Override
+    public void stopLoggingSecrets(String address) throws IOException {
+        run(address, node -> node.api().setCoreLogLevel(Nacos3Settings.LEVEL_WITHOUT_SECRETS));
     }
 
     @Override

@@ -338,7 +338,7 @@ accepted = Set.of(TrafficControl.NO_FILTER);
         handsOver = true;
         passes(Way.ROLLING, Direction.FORWARD, "2.2.3", "2.5.2");
 
-        assertThat(setup.finalFiles.get("git/manifest.yaml"))
+        assertThat(setup.finalFiles.get("manifest.yaml"))
                 .contains(
                         "host: mysql", "kind: Service", "type: RollingUpdate", RolloutHold.APPLIED)
                 .doesNotContain("partition", RolloutHold.OPEN);
@@ -349,7 +349,8 @@ accepted = Set.of(TrafficControl.NO_FILTER);
                         (name, text) ->
                                 assertThat(
                                                 name.startsWith("git/")
-                                                        && text.contains(FakeContainer.TOKEN))
+                                                        && (text.contains(FakeContainer.TOKEN)
+                                                                || text.contains("host: mysql")))
                                         .isFalse());
     }
 
