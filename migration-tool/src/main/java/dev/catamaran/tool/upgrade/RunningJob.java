@@ -288,19 +288,22 @@ public final class RunningJob implements TemporarySettings.Journal {
         onceAtEveryNode(name, platform.inspector().hasSeparateMachines());
     }
 
-    /** The same during an outage, which is shorter even where the nodes share a machine. */
+    /**
+     * The same during an outage, which is shorter even where the nodes share a machine. A failure
+     * at one node does not keep the command from the others.
+     */
     public void onceAtAllNodesTogether(CommandName name)
             throws IOException, StepFailedException, InterruptedException {
-        onceAtEveryNode(name, platform.inspector().runsCommandsSideBySide() && !name.isHook());
+        onceAtEveryNode(name, !name.isHook());
     }
 
-    private void onceAtEveryNode(CommandName name, boolean sideBySide)
+    private void onceAtEveryNode(CommandName name, boolean together)
             throws IOException, StepFailedException, InterruptedException {
         List<String> left =
                 observer.addresses().stream()
                         .filter(node -> observer.file().has(name) && !hasRun(name, node))
                         .toList();
-        if (left.size() < 2 || !sideBySide) {
+        if (left.size() < 2 || !together) {
             for (String node : left) {
                 once(name, node);
             }
@@ -310,9 +313,7 @@ public final class RunningJob implements TemporarySettings.Journal {
             begin(name, node);
         }
         Map<String, StepFailedException> failures = new ConcurrentHashMap<>();
-        Parallel.map(
-                left,
-                left.size(),
+        Parallel.Request<String, String> attempt =
                 node -> {
                     try {
                         run(name, node);
@@ -320,7 +321,15 @@ public final class RunningJob implements TemporarySettings.Journal {
                         failures.put(node, e);
                     }
                     return node;
-                });
+                };
+        if (platform.inspector().runsCommandsSideBySide()) {
+            Parallel.map(left, left.size(), attempt);
+        } else {
+            for (String node : left) {
+                attempt.ask(node);
+            }
+        }
+
         for (String node : left) {
             if (!failures.containsKey(node)) {
                 set(State.DONE, name, node);

@@ -64,7 +64,7 @@ record ObservedPlatform(
                             try {
                                 return switch (method.getName()) {
                                     // the simulated cluster has one thread
-                                    case "hasSeparateMachines" -> false;
+                                    case "hasSeparateMachines", "runsCommandsSideBySide" -> false;
                                     // the script waits in real time, and LiveSettingsScriptTest
                                     // runs it
                                     case "settingsControl" ->

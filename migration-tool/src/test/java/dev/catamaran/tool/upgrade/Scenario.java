@@ -6,10 +6,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A row of the table of scenarios, which the tests on real servers read too. */
-public record Scenario(String setup, Way way, Direction direction, String from, String to) {
+public record Scenario(
+        String setup, Way way, Direction direction, String from, String to, Set<Option> options) {
 
     private static final Path TABLE =
             Path.of("../testcontainers-it/src/test/resources/scenarios.csv");
@@ -19,6 +23,24 @@ public record Scenario(String setup, Way way, Direction direction, String from, 
         UNDO,
         ROLLBACK,
         RESTART
+    }
+
+    /** The options of a cluster's row that the simulation follows. */
+    public enum Option {
+        TWO_SERVERS("servers=2"),
+        DERBY("storage=derby|example=cluster-embedded"),
+        NO_CLAIMS("no-claims"),
+        ORDERED("ordered");
+
+        private final String pattern;
+
+        Option(String pattern) {
+            this.pattern = pattern;
+        }
+
+        private boolean isIn(String cell) {
+            return Stream.of(cell.split(" ")).anyMatch(word -> word.matches(pattern));
+        }
     }
 
     /** Rows that differ only in the columns for real servers count once. */
@@ -32,29 +54,52 @@ public record Scenario(String setup, Way way, Direction direction, String from, 
         return lines.stream()
                 .skip(1)
                 .map(row -> of(name -> row.get(header.indexOf(name))))
-                // the fake platforms hold no raft data to convert; OfflineTest simulates the
-                // actions
-                .filter(row -> row.way() != Way.OFFLINE)
+                .flatMap(Scenario::directions)
                 .distinct()
                 .toList();
     }
 
     private static Scenario of(UnaryOperator<String> column) {
+        Way way = Way.valueOf(column.apply("way").toUpperCase(Locale.ROOT));
         return new Scenario(
                 column.apply("setup"),
-                Way.valueOf(column.apply("way").toUpperCase(Locale.ROOT)),
+                way,
                 Direction.valueOf(column.apply("direction").toUpperCase(Locale.ROOT)),
                 column.apply("from"),
-                column.apply("to"));
+                column.apply("to"),
+                Stream.of(Option.values())
+                        .filter(option -> way != Way.SINGLE && option.isIn(column.apply("options")))
+                        .collect(Collectors.toSet()));
+    }
+
+    /** The table has only one offline row for each deployment, so it runs in every direction. */
+    private Stream<Scenario> directions() {
+        return way == Way.OFFLINE
+                ? Stream.of(Direction.FORWARD, Direction.UNDO, Direction.ROLLBACK)
+                        .map(one -> new Scenario(setup, way, one, from, to, options))
+                : Stream.of(this);
+    }
+
+    public boolean has(Option option) {
+        return options.contains(option);
     }
 
     public int nodes() {
-        return way == Way.SINGLE ? 1 : 3;
+        if (way == Way.SINGLE) {
+            return 1;
+        }
+        return has(Option.TWO_SERVERS) ? 2 : 3;
+    }
+
+    public boolean usesMysql() {
+        return way != Way.SINGLE && !has(Option.DERBY);
     }
 
     @Override
     public String toString() {
-        return String.join(
-                "-", setup, way.key(), direction.name().toLowerCase(Locale.ROOT), from, to);
+        return Stream.concat(
+                        Stream.of(setup, way.key(), direction, from, to), options.stream().sorted())
+                .map(word -> word.toString().toLowerCase(Locale.ROOT).replace('_', '-'))
+                .collect(Collectors.joining("-"));
     }
 }

@@ -7,6 +7,7 @@ import dev.catamaran.tool.home.HomeCopy;
 import dev.catamaran.tool.live.HostNames;
 import dev.catamaran.tool.upgrade.Faults.Point;
 import dev.catamaran.tool.upgrade.Scenario.Direction;
+import dev.catamaran.tool.upgrade.Scenario.Option;
 import dev.catamaran.tool.upgrade.ScenarioRun.Recovery;
 import dev.catamaran.tool.upgrade.driver.Driver;
 import dev.catamaran.tool.upgrade.file.CommandName;
@@ -70,9 +71,11 @@ public abstract class ScenarioContract {
     }
 
     /** Later rows of a combination only vary its releases, and get no sample of faults. */
-    private Scenario firstRow(Way way, Direction direction) throws IOException {
+    private Scenario firstRow(Way way, Direction direction, Set<Option> options)
+            throws IOException {
         return rows().stream()
                 .filter(one -> one.way() == way && one.direction() == direction)
+                .filter(one -> one.options().equals(options))
                 .findFirst()
                 .orElseThrow();
     }
@@ -91,9 +94,10 @@ public abstract class ScenarioContract {
     }
 
     /** Replays a fault that once exposed a bug, whatever the sample holds. */
-    protected void survivesKillAfter(String call, Way way, Direction direction, boolean rollsBack)
+    protected void survivesKillAfter(
+            String call, Way way, Direction direction, boolean rollsBack, Option... options)
             throws Exception {
-        survives(Faults.Kind.KILL_AFTER, call, 0, way, direction, rollsBack);
+        survives(Faults.Kind.KILL_AFTER, call, 0, way, direction, rollsBack, options);
     }
 
     /** The same for any kind of fault. */
@@ -103,9 +107,10 @@ public abstract class ScenarioContract {
             int step,
             Way way,
             Direction direction,
-            boolean rollsBack)
+            boolean rollsBack,
+            Option... options)
             throws Exception {
-        Scenario row = firstRow(way, direction);
+        Scenario row = firstRow(way, direction, Set.of(options));
         Fault fault =
                 new Fault(
                         new Point(kind, call, step),
@@ -114,9 +119,10 @@ public abstract class ScenarioContract {
     }
 
     /** Runs a scenario without a fault, on a set-up that a test has changed. */
-    protected void passes(Way way, Direction direction, String from, String to) throws Exception {
+    protected void passes(Way way, Direction direction, String from, String to, Option... options)
+            throws Exception {
         play(
-                new Scenario(name(), way, direction, from, to),
+                new Scenario(name(), way, direction, from, to, Set.of(options)),
                 Optional.empty(),
                 platform -> platform);
     }
@@ -125,7 +131,8 @@ public abstract class ScenarioContract {
     protected Driver.Result upgradeSingleServer() throws Exception {
         ScenarioRun run =
                 new ScenarioRun(
-                        new Scenario(name(), Way.SINGLE, Direction.FORWARD, "2.2.3", "2.5.2"),
+                        new Scenario(
+                                name(), Way.SINGLE, Direction.FORWARD, "2.2.3", "2.5.2", Set.of()),
                         folders,
                         Optional.empty());
         try {
@@ -188,7 +195,7 @@ public abstract class ScenarioContract {
                 .limit(
                         Integer.getInteger(
                                 "scenario.sample",
-                                row.equals(firstRow(row.way(), row.direction()))
+                                row.equals(firstRow(row.way(), row.direction(), row.options()))
                                         ? sampleSize(row)
                                         : 0))
                 .toList();

@@ -48,6 +48,7 @@ public final class ScenarioRun {
     private final Path folder;
     private final Faults faults;
     private Setup setup;
+    private Path job;
     private UpgradeFile file;
     private SimulatedCluster cluster;
     private Simulation operator;
@@ -66,6 +67,11 @@ public final class ScenarioRun {
     /** The folder of upgrade.yaml, which only this run uses. */
     public Path folder() {
         return folder;
+    }
+
+    /** The folder of the current job. */
+    public Path job() {
+        return job;
     }
 
     public Faults faults() {
@@ -107,9 +113,7 @@ public final class ScenarioRun {
             case ROLLBACK ->
                     List.of(
                             new Stage(
-                                    scenario.way() == Way.SINGLE
-                                            ? Outcome.UPGRADED
-                                            : Outcome.PAUSED,
+                                    scenario.way().hasOutage() ? Outcome.UPGRADED : Outcome.PAUSED,
                                     "",
                                     "",
                                     false),
@@ -176,7 +180,7 @@ public final class ScenarioRun {
 
     /** Returns false if no server has been replaced yet, or if the way back has ended. */
     private boolean rollsBack() throws Exception {
-        if (scenario.way() == Way.SINGLE && !operator.hasUnfinishedJob()) {
+        if (scenario.way().hasOutage() && !operator.hasUnfinishedJob()) {
             // the check has not passed, and the command line refuses this before the driver runs
             return false;
         }
@@ -208,9 +212,11 @@ public final class ScenarioRun {
         if (scenario.way() != Way.STAGED) {
             cluster.swaps.begin(scenario.from());
         }
+        cluster.swaps.offline = scenario.way() == Way.OFFLINE;
         operator = new Simulation(cluster, "anna");
         operator.file = Optional.of(file);
         processes = new SimulatedProcesses(cluster, setup, scenario);
+        operator.merger = Optional.of(addresses -> processes.log().merge(job, addresses));
         processes.adopt();
         processes.write();
     }
@@ -222,7 +228,7 @@ public final class ScenarioRun {
         operator.until =
                 Optional.of(scenario.way() == Way.STAGED ? "jraft" : "roll-2")
                         .filter(step -> stage.outcome() == Outcome.PAUSED);
-        Path job = Files.createDirectories(folder.resolve("job-" + operator.nextJob()));
+        job = Files.createDirectories(folder.resolve("job-" + operator.nextJob()));
         operator.carriedFile = Optional.of(CommandProcess.carriedFile(job));
         try {
             Platform real =

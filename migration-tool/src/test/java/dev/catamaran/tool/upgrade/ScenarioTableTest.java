@@ -25,7 +25,7 @@ class ScenarioTableTest {
                             "docker",
                             "compose",
                             "kubernetes")) {
-                Stream.of(Way.STAGED, Way.ROLLING, Way.SINGLE)
+                Stream.of(Way.STAGED, Way.ROLLING, Way.SINGLE, Way.OFFLINE)
                         .forEach(way -> expected.add(List.of(setup, way, direction)));
                 expected.add(List.of(setup, Way.ROLLING, Direction.RESTART));
             }
@@ -38,7 +38,7 @@ class ScenarioTableTest {
                                                 List.<Object>of(
                                                         row.setup(), row.way(), row.direction()))
                                 .distinct())
-                .hasSize(53)
+                .hasSize(68)
                 .hasSameElementsAs(expected);
     }
 }

@@ -2,6 +2,7 @@ package dev.catamaran.tool.upgrade;
 
 import dev.catamaran.judgement.Phase;
 import dev.catamaran.registry.digest.RegistryTable;
+import dev.catamaran.tool.upgrade.Scenario.Option;
 import dev.catamaran.tool.upgrade.Setup.Data;
 import dev.catamaran.tool.upgrade.Setup.Server;
 import dev.catamaran.tool.upgrade.SimulatedCluster.Machine;
@@ -36,7 +37,9 @@ public final class SimulatedProcesses {
     private final SimulatedCluster cluster;
     private final Setup setup;
     private final Scenario scenario;
+    private final SimulatedLog log;
     private final Map<String, Server> running = new HashMap<>();
+    private final Map<String, Data> lastData = new HashMap<>();
     private final List<Write> writes = new ArrayList<>();
 
     /** The records of a data folder whose last write is this line. */
@@ -46,6 +49,12 @@ public final class SimulatedProcesses {
         this.cluster = cluster;
         this.setup = setup;
         this.scenario = scenario;
+        this.log = new SimulatedLog(cluster, scenario);
+    }
+
+    /** Takes the place of each server's own writes in an offline upgrade. */
+    public SimulatedLog log() {
+        return log;
     }
 
     /** Accepts the present processes without a restart in the cluster. */
@@ -53,6 +62,14 @@ public final class SimulatedProcesses {
         for (Machine machine : cluster.machines) {
             Server server = setup.server(machine.address).orElseThrow();
             running.put(machine.address, server);
+            if (scenario.has(Option.NO_CLAIMS)
+                    && lastData.containsKey(machine.address)
+                    && server.data().read(RECORDS).isEmpty()) {
+                // a new pod gets its data from the leader
+                server.data().write(RECORDS, lastData.get(machine.address).read(RECORDS));
+            }
+            lastData.put(machine.address, server.data());
+            log.requireWrites(machine, server);
             requireLastWrite(machine, server, write -> write.release().equals(server.release()));
         }
     }
@@ -82,6 +99,10 @@ public final class SimulatedProcesses {
 
     /** Has every server that answers write to its data, which makes each earlier copy stale. */
     void write() throws IOException {
+        if (scenario.way() == Way.OFFLINE) {
+            log.write(running);
+            return;
+        }
         for (Machine machine : cluster.machines) {
             if (cluster.answers(machine)) {
                 Server server = running.get(machine.address);
@@ -107,7 +128,7 @@ public final class SimulatedProcesses {
                         .collect(Collectors.joining());
     }
 
-    private static void append(Data data, String line) throws IOException {
+    static void append(Data data, String line) throws IOException {
         data.write(RECORDS, data.read(RECORDS) + line + "\n");
     }
 
@@ -140,10 +161,11 @@ public final class SimulatedProcesses {
                         .map(stored::get)
                         .reduce(RegistryTable.EMPTY, (earlier, later) -> later);
         running.put(machine.address, server);
-        if (scenario.way() == Way.STAGED) {
-            startStaged(machine, server, lines);
-        } else {
-            startSwapped(machine, server, lines);
+        lastData.put(machine.address, server.data());
+        switch (scenario.way()) {
+            case STAGED -> startStaged(machine, server, lines);
+            case OFFLINE -> startOffline(machine, server, lines);
+            case ROLLING, SINGLE -> startSwapped(machine, server, lines);
         }
         append(server.data(), "opened by " + server.release());
     }
@@ -174,17 +196,54 @@ public final class SimulatedProcesses {
         }
     }
 
-    private void startSwapped(Machine machine, Server server, List<String> lines)
-            throws IOException {
-        requireLastWrite(machine, server, write -> write.release().equals(scenario.from()));
+    private void requireOwnFiles(Server server, List<String> lines) {
         if (!server.release().equals(scenario.from())) {
             cluster.forbid(!lines.contains("set-aside"), "a later release started without a copy");
-            requireLastWrite(machine, server, write -> true);
         } else if (!scenario.from().equals(scenario.to())) {
             cluster.forbid(
                     lines.contains("set-aside") || lines.contains("opened by " + scenario.to()),
                     "an earlier release started on the files of a later one");
         }
+    }
+
+    private void startOffline(Machine machine, Server server, List<String> lines)
+            throws IOException {
+        requireOwnFiles(server, lines);
+        log.requireWrites(machine, server);
+        cluster.forbid(
+                running.values().stream().anyMatch(one -> !one.release().equals(server.release())),
+                "two releases ran together");
+        // the log has judged the data
+        machine.records = cluster.acknowledged;
+        machine.version = server.release();
+        machine.hangsAtStart = server.release().equals(hanging);
+        cluster.launch(machine, SimulatedSwaps.software(server.release()));
+        if (scenario.has(Option.DERBY)) {
+            openPortsWithMajority(machine);
+        }
+    }
+
+    /** A server on Derby opens its port only once a majority has started. */
+    private void openPortsWithMajority(Machine started) {
+        if (running.size() * 2 <= cluster.machines.size()) {
+            started.answersAtMs = Long.MAX_VALUE;
+            return;
+        }
+        cluster.machines.stream()
+                .filter(one -> running.containsKey(one.address))
+                .forEach(one -> one.answersAtMs = Math.min(one.answersAtMs, started.answersAtMs));
+    }
+
+    private void startSwapped(Machine machine, Server server, List<String> lines)
+            throws IOException {
+        requireOwnFiles(server, lines);
+        requireLastWrite(
+                machine,
+                server,
+                write ->
+                        write.release().equals(scenario.from())
+                                || server.release().equals(scenario.to()));
+
         if (scenario.way() == Way.SINGLE) {
             cluster.forbid(
                     !lastWrite(machine, write -> true)
@@ -204,10 +263,7 @@ public final class SimulatedProcesses {
      * @param input for {@code unpack}, what {@code pack} has returned
      */
     public String changeData(String action, Data data, String input) throws IOException {
-        follow();
-        cluster.forbid(
-                running.values().stream().anyMatch(server -> server.data().equals(data)),
-                action + " used the data of a running server");
+        requireStopped(action, data);
         if (action.equals("pack")) {
             return data.read(RECORDS)
                     .lines()
@@ -218,6 +274,13 @@ public final class SimulatedProcesses {
                 action.equals("unpack") && !stored.containsKey(input), "unpack got no records");
         append(data, action.equals("unpack") ? input : action);
         return "";
+    }
+
+    public void requireStopped(String action, Data data) throws IOException {
+        follow();
+        cluster.forbid(
+                running.values().stream().anyMatch(server -> server.data().equals(data)),
+                action + " used the data of a running server");
     }
 
     /** Records that {@code catamaran schema apply} has run. */

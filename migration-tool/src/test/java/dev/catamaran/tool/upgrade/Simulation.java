@@ -46,6 +46,7 @@ public final class Simulation implements JobStore {
     Platform platform;
     Optional<UpgradeFile> file = Optional.empty();
     Optional<Path> carriedFile = Optional.empty();
+    Optional<Merger> merger = Optional.empty();
 
     Optional<String> until = Optional.empty();
     Optional<String> targetRelease = Optional.empty();
@@ -198,8 +199,12 @@ public final class Simulation implements JobStore {
     }
 
     @Override
-    public Set<String> mergePacked(List<String> addresses, boolean withConfigs) {
-        return cluster.swaps.merge(addresses);
+    public Set<String> mergePacked(List<String> addresses, boolean withConfigs) throws IOException {
+        return merger.isPresent() ? merger.get().merge(addresses) : cluster.swaps.merge(addresses);
+    }
+
+    interface Merger {
+        Set<String> merge(List<String> addresses) throws IOException;
     }
 
     private interface Verb {

@@ -64,6 +64,10 @@ public final class KubernetesPlatform implements ServerControl {
     private final FormerAddresses former;
     private final ServiceEndpoints services;
     private final PodTraffic traffic;
+
+    /** How many pods an offline upgrade copies at once. */
+    private final int threads;
+
     private boolean proved;
     private @Nullable ApiClient client;
     private @Nullable Parts parts;
@@ -85,11 +89,17 @@ public final class KubernetesPlatform implements ServerControl {
 
     /** Calls nothing yet. */
     public KubernetesPlatform(PlatformContext context) {
-        this(context, new Workspace(Path.of(Workspace.MOUNTED)), null);
+        this(
+                context,
+                new Workspace(Path.of(Workspace.MOUNTED)),
+                null,
+                context.file().nodes().size());
     }
 
-    KubernetesPlatform(PlatformContext context, Workspace workspace, @Nullable ApiClient client) {
+    KubernetesPlatform(
+            PlatformContext context, Workspace workspace, @Nullable ApiClient client, int threads) {
         this.context = context;
+        this.threads = threads;
         this.workspace = workspace;
         this.client = client;
         this.file = context.file();
@@ -171,7 +181,7 @@ public final class KubernetesPlatform implements ServerControl {
     }
 
     private PodSwap.AllPods allPods() throws IOException, InterruptedException {
-        return new PodSwap.AllPods(swap(), context);
+        return new PodSwap.AllPods(swap(), context, threads);
     }
 
     private synchronized PodSwap swap() throws IOException, InterruptedException {

@@ -149,7 +149,7 @@ record PodSwap(
      * Ready, and are replaced from the highest down. Without claims, the driver's own claim holds
      * the data meanwhile, and each new pod waits for its copy.
      */
-    record AllPods(PodSwap swap, PlatformContext context) {
+    record AllPods(PodSwap swap, PlatformContext context, int threads) {
 
         private static final String AWAIT_DATA = "catamaran-await-data";
         private static final String FILLED = Workload.DATA + "/.catamaran-filled";
@@ -182,7 +182,7 @@ record PodSwap(
                     swap.pods.signalPeerFinders("STOP");
                 }
                 if (!swap.keepsData()) {
-                    Parallel.map(servers, names().size(), pod -> copyOut(pod, server));
+                    Parallel.map(servers, threads, pod -> copyOut(pod, server));
                 }
                 swap.set.use(idle);
                 for (Pod pod : swap.pods.all()) {
@@ -286,7 +286,7 @@ record PodSwap(
                     }
                 }
                 if (!swap.keepsData()) {
-                    Parallel.map(names, names.size(), this::fill);
+                    Parallel.map(names, threads, this::fill);
                     swap.set.useVariant(next.template());
                 }
                 for (String name : names) {

@@ -15,7 +15,9 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -28,10 +30,7 @@ import picocli.CommandLine.ParseResult;
  */
 public record NodeVerbs(Map<String, String> environment, InputStream in, OutputStream out) {
 
-    /**
-     * Simulated servers write no real records, so the data of a single server is copied, not
-     * converted.
-     */
+    /** Simulated servers write no real records, so data that would be converted is only copied. */
     private static final DataCopy COPY = new DataCopy(OptionalInt.empty(), () -> RecordSet.EMPTY);
 
     /** Runs {@code upgrade settings}. */
@@ -57,8 +56,15 @@ public record NodeVerbs(Map<String, String> environment, InputStream in, OutputS
             case "set-aside" ->
                     COPY.inPlace(home.resolve("data"), parsed.matchedOptionValue("--release", ""));
             case "for-release" -> {
-                if (DatabaseSettings.read(home, environment).standalone()) {
+                DatabaseSettings settings = DatabaseSettings.read(home, environment);
+                if (settings.standalone() || settings.offline()) {
                     SuccessorSettings.write(nacos, home, address, environment);
+                    if (settings.offline()) {
+                        Files.copy(
+                                home.resolve("conf/cluster.conf"),
+                                nacos.resolve("conf/cluster.conf"),
+                                StandardCopyOption.REPLACE_EXISTING);
+                    }
                     COPY.toHome(
                             home.resolve("data"),
                             nacos,

@@ -4,6 +4,7 @@ import dev.catamaran.tool.upgrade.Scenario;
 import dev.catamaran.tool.upgrade.ScenarioContract;
 import dev.catamaran.tool.upgrade.ScenarioRun;
 import dev.catamaran.tool.upgrade.Setup;
+import dev.catamaran.tool.upgrade.file.Way;
 
 class ComposeScenarioTest extends ScenarioContract {
 
@@ -19,7 +20,7 @@ class ComposeScenarioTest extends ScenarioContract {
 
     @Override
     protected int sampleSize(Scenario scenario) {
-        return 2;
+        return scenario.way() == Way.OFFLINE ? 1 : 2;
     }
 
     @Override

@@ -27,7 +27,7 @@ class DockerScenarioTest extends ScenarioContract {
 
     @Override
     protected int sampleSize(Scenario scenario) {
-        return 2;
+        return scenario.way() == Way.OFFLINE ? 1 : 2;
     }
 
     @Override

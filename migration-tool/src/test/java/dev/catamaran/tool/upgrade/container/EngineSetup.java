@@ -49,7 +49,7 @@ final class EngineSetup implements Setup {
         this.compose = run.scenario().setup().equals("compose");
         this.images = new FakeImages(run, httpPort.getLocalPort());
         this.engine = new FakeEngine(images);
-        this.programs = new FakePrograms(run.faults(), engine);
+        this.programs = new FakePrograms(run, engine);
     }
 
     private List<String> names() {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.catamaran.tool.upgrade.ScenarioRun;
 import dev.catamaran.tool.upgrade.Setup;
+import dev.catamaran.tool.upgrade.SimulatedLog;
 import dev.catamaran.tool.upgrade.file.Way;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -96,8 +97,10 @@ public record FakeImages(ScenarioRun run, int port) {
         container.version = release(image);
         container.options.add("-Dserver.port=" + port);
         container.options.add("-Dnacos.standalone=" + (run.scenario().way() == Way.SINGLE));
-        if (run.scenario().way() != Way.SINGLE) {
+        if (run.scenario().usesMysql()) {
             container.variables.put("SPRING_DATASOURCE_PLATFORM", "mysql");
+        } else if (run.scenario().nodes() > 1) {
+            container.options.add("-DembeddedStorage=true");
         }
         if (!container.version.startsWith("1.")) {
             container.options.add(
@@ -135,8 +138,23 @@ public record FakeImages(ScenarioRun run, int port) {
         if (!action.equals("put-back")) {
             requireSpace();
         }
+        run.processes().requireStopped(action, data);
+        SimulatedLog log = run.processes().log();
         switch (action) {
-            case "set-aside" -> data.setAside(release);
+            case "pack-old" -> {
+                return log.pack(data.before(release));
+            }
+            case "pack-new" -> {
+                return log.pack(data);
+            }
+            case "return-packed" -> log.unpack(input, data.before(release));
+            case "set-aside" -> {
+                data.setAside(release);
+                if (!option(command, "--members=(.*)").isEmpty()) {
+                    data.clearFiles();
+                    log.unpack(input, data);
+                }
+            }
             case "put-back" -> data.putBack(release);
             case "return-derby" -> data.returnDerby(release);
             case "return-records" -> data.returnRecords(release);

@@ -3,9 +3,10 @@ package dev.catamaran.tool.upgrade.container;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.catamaran.tool.upgrade.Faults;
+import dev.catamaran.tool.upgrade.ScenarioRun;
 import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.file.CommandName;
+import dev.catamaran.tool.upgrade.process.CommandProcess;
 import dev.catamaran.tool.upgrade.process.CommandProcess.Input;
 import dev.catamaran.tool.upgrade.process.CommandProcess.Output;
 import dev.catamaran.tool.upgrade.process.ProgramRunner;
@@ -13,6 +14,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -25,24 +27,20 @@ public final class FakePrograms implements ProgramRunner {
         byte[] answer(List<String> command, String input) throws IOException;
     }
 
-    private final Faults faults;
+    private final ScenarioRun run;
     private final Program program;
     private final ByteArrayOutputStream packedRecords = new ByteArrayOutputStream();
 
-    public FakePrograms(Faults faults, Program program) {
-        this.faults = faults;
+    public FakePrograms(ScenarioRun run, Program program) {
+        this.run = run;
         this.program = program;
     }
 
     @Override
     public void run(CommandName name, String address, List<List<String>> lists, Input input)
             throws StepFailedException, InterruptedException {
-        OutputStream out = OutputStream.nullOutputStream();
-        if (name == CommandName.PACK_RECORDS) {
-            packedRecords.reset();
-            out = packedRecords;
-        }
-        try {
+        try (OutputStream out = outputOf(name, address)) {
+
             for (List<String> command : lists) {
                 Output ended =
                         ask(
@@ -59,6 +57,16 @@ public final class FakePrograms implements ProgramRunner {
         }
     }
 
+    private OutputStream outputOf(CommandName name, String address) throws IOException {
+        if (name == CommandName.PACK_RECORDS) {
+            packedRecords.reset();
+            return packedRecords;
+        }
+        return name == CommandName.PACK_OLD || name == CommandName.PACK_NEW
+                ? Files.newOutputStream(CommandProcess.packedFile(run.job(), address))
+                : OutputStream.nullOutputStream();
+    }
+
     @Override
     public Output ask(List<String> command, Input input, OutputStream out)
             throws IOException, InterruptedException {
@@ -70,16 +78,17 @@ public final class FakePrograms implements ProgramRunner {
                         .filter(word -> word.chars().allMatch(Character::isLetter))
                         .limit(2)
                         .collect(Collectors.joining(" "));
-        return faults.call(
-                name,
-                () -> {
-                    try {
-                        out.write(program.answer(command, given.toString(UTF_8)));
-                        return new Output(0, "", "");
-                    } catch (IOException e) {
-                        return new Output(1, "", e.getMessage());
-                    }
-                });
+        return run.faults()
+                .call(
+                        name,
+                        () -> {
+                            try {
+                                out.write(program.answer(command, given.toString(UTF_8)));
+                                return new Output(0, "", "");
+                            } catch (IOException e) {
+                                return new Output(1, "", e.getMessage());
+                            }
+                        });
     }
 
     @Override

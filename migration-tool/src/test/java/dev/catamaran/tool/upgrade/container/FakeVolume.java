@@ -11,10 +11,23 @@ import tools.jackson.databind.json.JsonMapper;
 /** A data folder in memory. */
 public final class FakeVolume implements Setup.Data {
 
-    private final Map<String, String> files = new TreeMap<>();
+    private final Map<String, String> files;
 
     /** The files from before each release, as {@code set-aside} keeps them. */
     private final Map<String, Map<String, String>> kept = new TreeMap<>();
+
+    public FakeVolume() {
+        this(new TreeMap<>());
+    }
+
+    private FakeVolume(Map<String, String> files) {
+        this.files = files;
+    }
+
+    /** The files that were set aside for a release, or else the present ones. */
+    FakeVolume before(String release) {
+        return kept.containsKey(release) ? new FakeVolume(kept.get(release)) : this;
+    }
 
     @Override
     public String read(String file) {
@@ -40,6 +53,11 @@ public final class FakeVolume implements Setup.Data {
     public void clear() {
         files.clear();
         kept.clear();
+    }
+
+    /** Leaves what was set aside. */
+    public void clearFiles() {
+        files.clear();
     }
 
     public void setAside(String release) {

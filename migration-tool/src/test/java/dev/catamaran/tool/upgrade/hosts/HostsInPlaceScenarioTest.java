@@ -12,6 +12,11 @@ class HostsInPlaceScenarioTest extends HostsScenarios {
         return "hosts-in-place";
     }
 
+    @Override
+    protected String quickOfflineDirection() {
+        return "rollback";
+    }
+
     @Test
     void anUndoRepeatsTheFailedStopOfAServerThatHangs() throws Exception {
         survives(

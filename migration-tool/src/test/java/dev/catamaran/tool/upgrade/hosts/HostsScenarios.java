@@ -70,9 +70,23 @@ abstract class HostsScenarios extends ScenarioContract {
                 // later rows repeat a combination with other releases, which the scripts treat
                 // alike
                 .filter(row -> combinations.add(row.getDisplayName().replaceFirst("-\\d.*", "")))
+                .filter(
+                        row ->
+                                !isQuickRun()
+                                        || !row.getDisplayName().contains("-offline-")
+                                        || row.getDisplayName()
+                                                .contains("-" + quickOfflineDirection() + "-"))
                 .map(this::start)
                 .toList()
                 .stream();
+    }
+
+    /** The direction that the offline row takes in a quick run. It includes a whole upgrade. */
+    protected abstract String quickOfflineDirection();
+
+    private static boolean isQuickRun() {
+        return !Boolean.getBoolean("catamaran.full")
+                && System.getProperty("scenario.sample") == null;
     }
 
     private DynamicTest start(DynamicTest row) {

@@ -13,6 +13,11 @@ class HostsSeparateScenarioTest extends HostsScenarios {
         return "hosts-separate";
     }
 
+    @Override
+    protected String quickOfflineDirection() {
+        return "undo";
+    }
+
     @Test
     void aRollbackRestoresTheEditsThatAKilledRunHadNotSetAgain() throws Exception {
         survivesKillAfter(

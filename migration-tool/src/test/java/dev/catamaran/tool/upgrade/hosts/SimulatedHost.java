@@ -75,7 +75,7 @@ final class SimulatedHost implements Closeable {
         return "nacos.core.auth.system.type=nacos\nserver.port="
                 + PORT
                 + "\n"
-                + (run.scenario().way() == Way.SINGLE
+                + (!run.scenario().usesMysql()
                         ? ""
                         : """
                         spring.datasource.platform=mysql
@@ -130,9 +130,11 @@ final class SimulatedHost implements Closeable {
     }
 
     private String startCommand(Path nacos) {
-        return nacos
-                + "/bin/startup.sh"
-                + (run.scenario().way() == Way.SINGLE ? " -m standalone" : "");
+        String script = nacos + "/bin/startup.sh";
+        if (run.scenario().way() == Way.SINGLE) {
+            return script + " -m standalone";
+        }
+        return run.scenario().usesMysql() ? script : script + " -p embedded";
     }
 
     /** Without a unit, the operator's boot script starts the given home. */

@@ -3,12 +3,14 @@ package dev.catamaran.tool.upgrade.hosts;
 import static dev.catamaran.tool.upgrade.SimulatedProcesses.RECORDS;
 import static dev.catamaran.tool.upgrade.hosts.StandInPrograms.fail;
 import static dev.catamaran.tool.upgrade.hosts.StandInPrograms.print;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.catamaran.registry.settings.NacosProperties;
 import dev.catamaran.tool.command.upgrade.NodeVerbs;
 import dev.catamaran.tool.home.ServerJar;
 import dev.catamaran.tool.model.Refusal;
+import dev.catamaran.tool.upgrade.Scenario.Option;
 import dev.catamaran.tool.upgrade.ScenarioRun;
 import dev.catamaran.tool.upgrade.Setup;
 import dev.catamaran.tool.upgrade.SimulatedProcesses;
@@ -51,12 +53,19 @@ record StandInJava(SimulatedHost host, ScenarioRun run) {
         return run.scenario().way() == Way.SINGLE;
     }
 
+    private boolean isOffline() {
+        return run.scenario().way() == Way.OFFLINE;
+    }
+
     private String nacos(Call call) throws IOException {
         Path home = Path.of(call.value("-Dnacos.home"));
         String release = ServerJar.read(Path.of(call.value("-jar"))).orElseThrow().version().text();
         assertThat(call.arguments())
                 .as("the start of Nacos %s", release)
                 .contains("script-of-" + release, "-Dnacos.standalone=" + isSingle());
+        if (run.scenario().has(Option.DERBY)) {
+            assertThat(call.arguments()).as("the storage").contains("-DembeddedStorage=true");
+        }
         assertThat(home.resolve("conf/schema.sql")).content().contains(release);
         Path settings = home.resolve("conf/application.properties");
         if (release.equals(run.scenario().from())) {
@@ -123,7 +132,7 @@ record StandInJava(SimulatedHost host, ScenarioRun run) {
         List<String> arguments = call.arguments().subList(2, call.arguments().size());
         Path output = host.root.resolve("verb.out");
         try (InputStream in =
-                        arguments.contains("unpack")
+                        readsInput(arguments.get(0))
                                 ? call.input()
                                 : InputStream.nullInputStream();
                 OutputStream out = Files.newOutputStream(output)) {
@@ -137,6 +146,10 @@ record StandInJava(SimulatedHost host, ScenarioRun run) {
             return fail(e.toString());
         }
         return "cat " + Bash.quoted(output.toString());
+    }
+
+    private boolean readsInput(String action) {
+        return action.matches(isOffline() ? "set-aside|for-release|return-packed" : "unpack");
     }
 
     private void changeHome(Call call, NodeVerbs verbs, List<String> arguments)
@@ -156,8 +169,28 @@ record StandInJava(SimulatedHost host, ScenarioRun run) {
                     .isEqualTo(isSingle() ? host.address() : "");
         }
         Folder data = new Folder(home.resolve("data"));
+        if (isOffline() && action.matches("pack-.*|return-packed")) {
+            Path kept = DataCopy.kept(data.path(), call.value("--release"));
+            Folder old = Files.isDirectory(kept) ? new Folder(kept) : data;
+            if (action.equals("return-packed")) {
+                run.processes().log().unpack(new String(verbs.in().readAllBytes(), UTF_8), old);
+            } else {
+                verbs.out()
+                        .write(
+                                run.processes()
+                                        .log()
+                                        .pack(action.equals("pack-old") ? old : data)
+                                        .getBytes(UTF_8));
+            }
+            return;
+        }
         String ownRecords = data.read(RECORDS);
         verbs.home(arguments);
+        if (isOffline() && readsInput(action)) {
+            Folder later = action.equals("set-aside") ? data : new Folder(target.resolve("data"));
+            later.write(RECORDS, "");
+            run.processes().log().unpack(new String(verbs.in().readAllBytes(), UTF_8), later);
+        }
         switch (action) {
             // in a real cluster, the leader's records include the writes of this node
             case "unpack" -> data.write(RECORDS, ownRecords + data.read(RECORDS));

@@ -6,6 +6,7 @@ import static org.assertj.core.api.InstanceOfAssertFactories.type;
 
 import com.alibaba.nacos.consistency.entity.Response;
 import dev.catamaran.tool.upgrade.Setup;
+import dev.catamaran.tool.upgrade.SimulatedProcesses;
 import dev.catamaran.tool.upgrade.container.FakeImages;
 import dev.catamaran.tool.upgrade.container.FakeVolume;
 import dev.catamaran.tool.upgrade.file.Kubernetes;
@@ -98,6 +99,7 @@ final class FakeKubernetes extends ApiClient {
         ObjectNode status = workload.withObject("/status").put("updateRevision", revision);
         int partition = workload.at("/spec/updateStrategy/rollingUpdate/partition").asInt(0);
         boolean isHeld = workload.at("/spec/paused").asBoolean(false) || partition > 0;
+        boolean mayCreate = true;
         for (String address : addresses) {
             String name = Kubernetes.pod(address);
             if (pods.containsKey(name)
@@ -109,7 +111,7 @@ final class FakeKubernetes extends ApiClient {
                         .isEqualTo("Recreate");
                 removePod(name);
             }
-            if (!pods.containsKey(name)) {
+            if (!pods.containsKey(name) && mayCreate) {
                 String of = isHeld ? Json.text(status, "/currentRevision") : revision;
                 ObjectNode pod =
                         start(
@@ -119,11 +121,12 @@ final class FakeKubernetes extends ApiClient {
                 pod.withArray("/metadata/ownerReferences").addObject().put("name", "nacos-hash");
                 pod.withObject("/metadata/labels").put("controller-revision-hash", of);
             }
+            mayCreate &= !isOrdered() || isReady(address);
         }
         long updated =
                 addresses.stream()
-                        .map(address -> pods.get(Kubernetes.pod(address)).json)
-                        .filter(pod -> Json.text(pod, REVISION).equals(revision))
+                        .flatMap(address -> podAt(address).stream())
+                        .filter(pod -> Json.text(pod.json, REVISION).equals(revision))
                         .count();
         status.put("updatedReplicas", updated);
         if (updated == addresses.size() && !strategy.equals("OnDelete")) {
@@ -135,6 +138,14 @@ final class FakeKubernetes extends ApiClient {
         } else if (!pods.containsKey("nacos-companion-0")) {
             start("nacos-companion-0", "nacos-companion-0", companion.at("/spec/template"));
         }
+    }
+
+    private boolean isOrdered() {
+        return Json.text(workload, "/spec/podManagementPolicy").equals("OrderedReady");
+    }
+
+    private Optional<FakePod> podAt(String address) {
+        return Optional.ofNullable(pods.get(Kubernetes.pod(address)));
     }
 
     private ObjectNode start(String key, String name, JsonNode template) {
@@ -150,30 +161,25 @@ final class FakeKubernetes extends ApiClient {
         pod.withObject("/metadata").put("name", name).put("uid", "uid" + ++created);
         pod.withObject("/spec").put("nodeName", "worker");
         pod.withObject("/status").put("podIP", "127.0.0.1");
-        for (JsonNode container : pod.at("/spec/containers")) {
-            pod.withArray("/status/containerStatuses")
-                    .addObject()
-                    .set("name", container.path("name"))
-                    .withObject("/state/running")
-                    .put("startedAt", "2020-01-01T00:00:00Z");
-        }
+        String choice =
+                objects.getOrDefault("configmaps/nacos-upgrade-servers", Json.object())
+                        .path("data")
+                        .path(name)
+                        .asString("none");
+        FakePod started = new FakePod(pod, dataOf(key, pod), choice, images);
+
         if (isPlaced && QuotaRoom.use(pod, "cpu") > freeCpu) {
             pod.putObject("status")
                     .put("phase", "Failed")
                     .put("reason", "OutOfcpu")
                     .put("message", "the node is full");
         }
-        String choice =
-                objects.getOrDefault("configmaps/nacos-upgrade-servers", Json.object())
-                        .path("data")
-                        .path(name)
-                        .asString("none");
         if (new Pod(pod).isTransitional()
                 && addresses.contains(key + Kubernetes.domain(addresses.get(0)))) {
             requireOldServersWouldReturn();
         }
         objects.put("pods/" + name, pod);
-        pods.put(key, new FakePod(pod, dataOf(key, pod), choice, images));
+        pods.put(key, started);
         return pod;
     }
 
@@ -282,14 +288,28 @@ final class FakeKubernetes extends ApiClient {
     }
 
     private boolean isReady(String address) {
-        return images.run().processes().answers(address)
-                && !(targetFailsProbes
-                        && new Pod(pods.get(Kubernetes.pod(address)).json).isNacos2());
+        if (podAt(address).filter(FakePod::hasStarted).isEmpty()) {
+            return false;
+        }
+        FakePod pod = podAt(address).orElseThrow();
+        SimulatedProcesses processes = images.run().processes();
+        // the installed pods run before the simulation follows them
+        return processes == null
+                || pod.isIdleWithoutProbe()
+                || (processes.answers(address)
+                        && !(targetFailsProbes && new Pod(pod.json).isNacos2()));
     }
 
     private void probe() {
+        if (addresses.stream().anyMatch(address -> podAt(address).isEmpty())) {
+            reconcile();
+        }
         for (String address : addresses) {
+            if (podAt(address).isEmpty()) {
+                continue;
+            }
             ObjectNode pod = pods.get(Kubernetes.pod(address)).json;
+
             boolean passes = isReady(address);
             boolean selected =
                     pod.at("/metadata/labels")
@@ -397,7 +417,7 @@ final class FakeKubernetes extends ApiClient {
         if (servers.contains(deleted) && isReady(addresses.get(servers.indexOf(deleted)))) {
             assertThat(
                             servers.stream()
-                                    .filter(peer -> !peer.equals(deleted))
+                                    .filter(peer -> !peer.equals(deleted) && pods.containsKey(peer))
                                     .filter(
                                             peer ->
                                                     !pods.get(peer)
@@ -444,6 +464,10 @@ final class FakeKubernetes extends ApiClient {
                         .faults()
                         .call(
                                 "exec " + name,
-                                () -> pods.get(podKey(name)).exec(container, script, given)));
+                                () ->
+                                        Optional.ofNullable(pods.get(podKey(name)))
+                                                .orElseThrow(
+                                                        () -> new IOException(name + " not found"))
+                                                .exec(container, script, given)));
     }
 }

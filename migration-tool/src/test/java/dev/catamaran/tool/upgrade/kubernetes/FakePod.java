@@ -32,6 +32,10 @@ final class FakePod {
     private String choice;
 
     private final FakeImages images;
+
+    /** The init container that waits for the driver; empty once the other containers run. */
+    private String awaiting;
+
     private boolean terminated;
     private boolean backedUp;
     private int starts;
@@ -42,6 +46,41 @@ final class FakePod {
         this.data = data;
         this.choice = choice;
         this.images = images;
+        awaiting =
+                Json.list(json, "/spec/initContainers").stream()
+                        .filter(one -> one.path("command").toString().contains("until "))
+                        .map(one -> Json.text(one, "/name"))
+                        .findFirst()
+                        .orElse("");
+        showStatus();
+    }
+
+    private void showStatus() {
+        ObjectNode status = json.withObject("/status");
+        status.putArray("containerStatuses");
+        status.putArray("initContainerStatuses");
+        for (String name : Json.names(json, "/spec/initContainers")) {
+            Json.addNamed(status, "initContainerStatuses", name)
+                    .withObject(name.equals(awaiting) ? "/state/running" : "/state/terminated");
+        }
+        for (String name : Json.names(json, "/spec/containers")) {
+            ObjectNode container = Json.addNamed(status, "containerStatuses", name);
+            if (hasStarted()) {
+                container.withObject("/state/running").put("startedAt", "2020-01-01T00:00:00Z");
+            } else {
+                container.withObject("/state/waiting").put("reason", "PodInitializing");
+            }
+        }
+    }
+
+    boolean hasStarted() {
+        return awaiting.isEmpty();
+    }
+
+    boolean isIdleWithoutProbe() {
+        JsonNode container = Json.container(json, "server");
+        return Json.text(container, "/command/0").equals("sleep")
+                && !container.has("readinessProbe");
     }
 
     Optional<Setup.Server> server() {
@@ -54,7 +93,8 @@ final class FakePod {
                                         : Json.text(one, "/image").startsWith("nacos:"))
                 .filter(
                         one ->
-                                !terminated
+                                hasStarted()
+                                        && !terminated
                                         && !Json.text(one, "/image").endsWith(InPlaceStop.SUFFIX))
                 .findFirst()
                 .map(
@@ -70,9 +110,16 @@ final class FakePod {
             formerAddresses = input.contains("_former") ? input : formerAddresses;
             return "nftables".getBytes(UTF_8);
         }
-        String image = image(Json.container(json, container));
+        String image =
+                image(
+                        Json.named(
+                                json.at(hasStarted() ? "/spec/containers" : "/spec/initContainers"),
+                                container));
         if (image.isEmpty()) {
-            throw new IOException("the pod has no container " + container);
+            throw new IOException("the pod has no running container " + container);
+        }
+        if (script.contains("-newer") && !backedUp) {
+            throw new IOException("the container has no backup to compare with");
         }
         terminated |= script.contains("'java' 'TERM'");
         backedUp |= script.contains("touch " + Workload.DATA + "/.catamaran-backed-up");
@@ -85,6 +132,15 @@ final class FakePod {
             out = choice;
         } else if (script.contains("'peer-finder'")) {
             peerFinderPaused = script.contains("'STOP'");
+        } else if (script.contains("echo frozen")) {
+            // in later images Java is process 1, which ignores that signal
+            if (FakeImages.release(image).startsWith("1.")) {
+                terminated = true;
+                out = "frozen";
+            }
+        } else if (!hasStarted() && script.startsWith("touch ")) {
+            awaiting = "";
+            showStatus();
         } else if (script.contains("echo lost")) {
             out = backedUp ? "" : "lost";
         } else if (script.contains(" 01 ")) {
@@ -100,7 +156,7 @@ final class FakePod {
                             .valueStream()
                             .map(one -> Json.text(one, "/name") + "=" + Json.text(one, "/value"))
                             .collect(Collectors.joining("\0"));
-        } else if (script.contains("tar -x")) {
+        } else if (script.contains("tar -x") || script.contains(" -xf -")) {
             if (script.contains("replaced-")) {
                 data.clear();
             }

@@ -49,7 +49,7 @@ class KubernetesScenarioTest extends ScenarioContract {
 
     @Override
     protected int sampleSize(Scenario scenario) {
-        return 2;
+        return scenario.way() == Way.OFFLINE ? 1 : 2;
     }
 
     @Override
@@ -134,7 +134,7 @@ class KubernetesScenarioTest extends ScenarioContract {
             throws Exception {
         change = cluster.andThen(FakeKubernetes::install);
         switch (way) {
-            case STAGED -> passes(way, direction, "1.4.3", "2.5.2");
+            case STAGED, OFFLINE -> passes(way, direction, "1.4.3", "2.5.2");
             case ROLLING ->
                     passes(
                             way,
@@ -142,8 +142,6 @@ class KubernetesScenarioTest extends ScenarioContract {
                             direction == Direction.RESTART ? "3.1.1" : "2.5.2",
                             "3.1.1");
             case SINGLE -> passes(way, direction, "2.2.3", "2.5.2");
-            case OFFLINE ->
-                    throw new IllegalArgumentException("the fake cluster cannot go offline");
         }
     }
 

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.catamaran.tool.live.HostNames;
 import dev.catamaran.tool.upgrade.Platform;
+import dev.catamaran.tool.upgrade.Scenario.Option;
 import dev.catamaran.tool.upgrade.ScenarioRun;
 import dev.catamaran.tool.upgrade.Setup;
 import dev.catamaran.tool.upgrade.container.FakeImages;
 import dev.catamaran.tool.upgrade.container.FakePrograms;
+import dev.catamaran.tool.upgrade.container.FakeVolume;
 import dev.catamaran.tool.upgrade.file.Kubernetes;
 import dev.catamaran.tool.upgrade.file.UpgradeFileReader;
 import dev.catamaran.tool.upgrade.file.Way;
@@ -38,6 +40,10 @@ final class KubernetesSetup implements Setup {
     private final ScenarioRun run;
     private final FakeImages images;
     private final Consumer<FakeKubernetes> change;
+
+    /** The data of pods without claims, by its folder on the driver's claim. */
+    private final Map<String, FakeVolume> homes = new TreeMap<>();
+
     FakeKubernetes api;
     boolean handsOver;
     PlatformContext context;
@@ -60,6 +66,18 @@ final class KubernetesSetup implements Setup {
                 Fixtures.server(workload).put("image", "nacos:" + run.scenario().from()),
                 "MODE",
                 single ? "standalone" : "cluster");
+        if (run.scenario().has(Option.NO_CLAIMS)) {
+            workload.withObject("/spec").remove("volumeClaimTemplates");
+            workload.withArray("/spec/template/spec/volumes")
+                    .add(Fixtures.yaml("{name: store, emptyDir: {}}"));
+        }
+        if (!single) {
+            workload.withObject("/spec")
+                    .put("replicas", run.scenario().nodes())
+                    .put(
+                            "podManagementPolicy",
+                            run.scenario().has(Option.ORDERED) ? "OrderedReady" : "Parallel");
+        }
         String text =
                 images.upgradeFile(
                         "kubernetes",
@@ -85,21 +103,44 @@ final class KubernetesSetup implements Setup {
 
     @Override
     public ProgramRunner programs() {
-        return new FakePrograms(
-                run.faults(),
-                (command, input) ->
-                        command.toString().contains("command -v nft")
-                                ? new byte[0]
-                                : command.get(0).equals("curl")
-                                        ? (command.toString().contains("/v1/") ? "410" : "200")
-                                                .getBytes(UTF_8)
-                                        : images.schema(command).getBytes(UTF_8));
+        return new FakePrograms(run, this::answer);
+    }
+
+    private byte[] answer(List<String> command, String input) throws IOException {
+        String out = "";
+        if (command.get(0).equals("curl")) {
+            out = command.toString().contains("/v1/") ? "410" : "200";
+        } else if (command.get(0).equals("catamaran")) {
+            out = images.home(command, home(command.get(4)), input);
+        } else if (command.contains("schema")) {
+            out = images.schema(command);
+        } else if (!command.toString().contains("command -v nft")) {
+            runTar(command.get(2), home(command.get(3)), command.subList(4, command.size()));
+        }
+        return out.getBytes(UTF_8);
+    }
+
+    private FakeVolume home(String path) {
+        return homes.computeIfAbsent(path, absent -> new FakeVolume());
+    }
+
+    private void runTar(String script, FakeVolume home, List<String> archives) throws IOException {
+        if (script.contains("tar -x")) {
+            home.clearFiles();
+            images.requireSpace();
+            for (String archive : archives) {
+                home.unpack(Files.readString(Path.of(archive)));
+            }
+        } else {
+            images.requireSpace();
+            Files.writeString(Path.of(archives.get(0)), home.pack());
+        }
     }
 
     @Override
     public Platform open(PlatformContext context) {
         this.context = context;
-        control = new KubernetesPlatform(context, new Workspace(run.folder()), api);
+        control = new KubernetesPlatform(context, new Workspace(run.folder()), api, 1);
         HostNames.askFirst(host -> Optional.of(InetAddress.getLoopbackAddress()));
         return new CommandTranslator(
                 context,

@@ -2,6 +2,7 @@
 # Stands in for the start script of Nacos @RELEASE@. See login.sh for descriptor 19.
 standalone=false
 [[ $* != *"-m standalone"* ]] || standalone=true
+[[ $* != *"-p embedded"* ]] || JAVA_OPT="$JAVA_OPT -DembeddedStorage=true"
 BASE_DIR=$(cd "${0%/*}/.." && pwd)
 [ -d "$BASE_DIR/logs" ] || mkdir "$BASE_DIR/logs"
 export BASE_DIR
