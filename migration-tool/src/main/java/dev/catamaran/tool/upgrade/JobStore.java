@@ -42,6 +42,9 @@ public interface JobStore {
      */
     Set<String> mergePacked(List<String> addresses, boolean withConfigs) throws IOException;
 
+    /** The persistent services and instances in that result. */
+    RegistryTable mergedRecords() throws IOException;
+
     /** Adds to the timeline, which need not survive a power cut. */
     void append(Event event) throws IOException;
 

@@ -51,6 +51,12 @@ public final class ConfigGroupFixture {
                         .configuration(1, 1, MEMBERS);
     }
 
+    /** The log of a server that has not heard from a leader yet. */
+    public static void writeEmptyLog(Path home) throws IOException {
+        StoreFixture.at(new GroupFolder(home.resolve("data/protocol/raft/nacos_config")))
+                .write(Rocks.V5);
+    }
+
     /** Appends one transaction to the log. */
     public ConfigGroupFixture entry(Sql... statements) throws IOException {
         ByteString.Output bytes = ByteString.newOutput();

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.catamaran.tool.home.HomeCopy;
-import dev.catamaran.tool.live.HostNames;
 import dev.catamaran.tool.upgrade.Faults.Point;
 import dev.catamaran.tool.upgrade.Scenario.Direction;
 import dev.catamaran.tool.upgrade.Scenario.Option;
@@ -135,11 +134,7 @@ public abstract class ScenarioContract {
                                 name(), Way.SINGLE, Direction.FORWARD, "2.2.3", "2.5.2", Set.of()),
                         folders,
                         Optional.empty());
-        try {
-            return run.upgradeOnce(create(run));
-        } finally {
-            HostNames.askFirst(host -> Optional.empty());
-        }
+        return run.upgradeOnce(create(run));
     }
 
     private void survivesFaults(Scenario row) throws Exception {
@@ -220,7 +215,7 @@ public abstract class ScenarioContract {
                                     run.output()),
                     e);
         } finally {
-            HostNames.askFirst(host -> Optional.empty());
+
             HomeCopy.remove(run.folder());
         }
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.catamaran.tool.companion.SettingsReport;
 import dev.catamaran.tool.live.Credentials;
+import dev.catamaran.tool.live.HostNames;
 import dev.catamaran.tool.live.ServerAddress;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.upgrade.driver.Driver;
@@ -58,6 +59,11 @@ public final class ScenarioRun {
         this.scenario = scenario;
         this.folder = folder;
         this.faults = new Faults(point, this::follow);
+    }
+
+    /** A run without a fault, whose commands a test gives one by one. */
+    public ScenarioRun(Scenario scenario, Path folder) {
+        this(scenario, folder, Optional.empty());
     }
 
     public Scenario scenario() {
@@ -131,9 +137,8 @@ public final class ScenarioRun {
     }
 
     void play(Setup given, Recovery recovery) throws Exception {
-        setup = given;
         try {
-            install();
+            install(given);
             for (Stage stage : stages()) {
                 boolean struckEarlier = faults.hasStruck();
                 Optional<Driver.Result> result = run(stage);
@@ -149,19 +154,46 @@ public final class ScenarioRun {
                 verify(stage, result.orElseThrow());
             }
         } finally {
-            setup.close();
+            close();
         }
     }
 
     /** Runs the upgrade, and leaves the judgement to the caller. */
     Driver.Result upgradeOnce(Setup given) throws Exception {
-        setup = given;
         try {
-            install();
+            install(given);
             return run(upgrade(false)).orElseThrow();
         } finally {
-            setup.close();
+            close();
         }
+    }
+
+    public void requireUpgrade() throws Exception {
+        require(upgrade(false));
+    }
+
+    public void requireRollback() throws Exception {
+        require(rollback());
+    }
+
+    private void require(Stage stage) throws Exception {
+        verify(stage, run(stage).orElseThrow());
+    }
+
+    /** Runs a rollback, and leaves the judgement to the caller. */
+    public Driver.Result tryRollback(String... accepted) throws IOException {
+        operator.accepted = Set.of(accepted);
+        return run(rollback()).orElseThrow();
+    }
+
+    /** What would have harmed a real cluster so far. */
+    public List<String> violations() {
+        return cluster.violations;
+    }
+
+    public void close() throws Exception {
+        HostNames.askFirst(host -> Optional.empty());
+        setup.close();
     }
 
     private static boolean hasFinished(Optional<Driver.Result> result) {
@@ -200,7 +232,8 @@ public final class ScenarioRun {
         return true;
     }
 
-    private void install() throws Exception {
+    public void install(Setup given) throws Exception {
+        setup = given;
         file = UpgradeFileReader.parse("upgrade.yaml", setup.install());
         cluster = new SimulatedCluster(scenario.toString().hashCode(), file.addresses());
         file.companion().ifPresent(companion -> cluster.companion = companion.address());

@@ -203,6 +203,11 @@ public final class Simulation implements JobStore {
         return merger.isPresent() ? merger.get().merge(addresses) : cluster.swaps.merge(addresses);
     }
 
+    @Override
+    public RegistryTable mergedRecords() {
+        return cluster.acknowledged;
+    }
+
     interface Merger {
         Set<String> merge(List<String> addresses) throws IOException;
     }

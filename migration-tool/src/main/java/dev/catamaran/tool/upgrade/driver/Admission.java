@@ -337,7 +337,11 @@ public record Admission(
         List<Step> steps;
         Optional<String> first;
         if (observer.file().way().hasOutage()) {
-            NodeState server = cluster.nodes().get(0);
+            NodeState server =
+                    cluster.nodes().stream()
+                            .filter(node -> node.release().isPresent())
+                            .findFirst()
+                            .orElse(cluster.nodes().get(0));
             Optional<String> known = job.map(JobProgress::target);
             if (known.isEmpty() && server.runs(Software.NONE)) {
                 known = targetRelease.get();
@@ -355,7 +359,7 @@ public record Admission(
                 throw new StepFailedException("the server has not been replaced");
             }
             steps = List.of(new Step(Step.Kind.RETURN, 0, "", target));
-            first = Optional.of(server.address());
+            first = Optional.of(cluster.nodes().get(0).address());
         } else {
             steps =
                     job.flatMap(JobProgress::current)
@@ -377,8 +381,12 @@ public record Admission(
                         .orElse(turnedBack(steps));
         if (observer.file().way().hasOutage() && replacing.isPresent()) {
             JobProgress upgrade = job.orElseThrow();
-            if (upgrade.has(Mark.ANSWERED)
-                    || upgrade.hasBegun(CommandName.START_NEW, replacing.get())) {
+            // the old servers of such an undo may have newer writes than the target, which had no
+            // client
+            boolean isUndone = upgrade.hasBegun(CommandName.PUT_BACK, replacing.get());
+            if (!isUndone
+                    && (upgrade.has(Mark.ANSWERED)
+                            || upgrade.hasBegun(CommandName.START_NEW, replacing.get()))) {
                 back = back.with(Mark.TARGET_STARTED, "yes");
             }
             // A server that the step or its undo has only just started lacks the operators'

@@ -1,6 +1,7 @@
 package dev.catamaran.tool.upgrade.home;
 
 import dev.catamaran.registry.v1.BatchRequests;
+import dev.catamaran.registry.v2.GroupPayloads;
 import dev.catamaran.registry.v2.SnapshotArchive;
 import dev.catamaran.tool.derby.DerbySnapshot;
 import dev.catamaran.tool.home.HomeCopy;
@@ -38,6 +39,12 @@ public record ClusterData(List<String> voters, ZoneId zone, DerbySnapshot.Reader
             if (home.isEmpty()) {
                 throw new Refusal(data + " holds no data of a Nacos cluster.");
             }
+            if (next != DerbySnapshot.Reader.LATER && hasStartedEmpty(home.get())) {
+                throw new Refusal(
+                        "the server of "
+                                + data
+                                + " has started empty, and has not received the cluster's data.");
+            }
             Path raft = scratch.resolve(GroupFolder.RAFT);
             RecordSet records = RecordSet.EMPTY;
             if (next == DerbySnapshot.Reader.LATER || !RaftLogs.in(data).isEmpty()) {
@@ -55,6 +62,19 @@ public record ClusterData(List<String> voters, ZoneId zone, DerbySnapshot.Reader
         } finally {
             HomeCopy.remove(scratch);
         }
+    }
+
+    /**
+     * The conversion gives these groups a snapshot, so only a server that has lost its data lacks
+     * one.
+     */
+    private static boolean hasStartedEmpty(HomeInspection home) {
+        return home.stores().stream()
+                .filter(
+                        store ->
+                                List.of(GroupPayloads.INSTANCES, DerbySnapshot.GROUP)
+                                        .contains(store.group()))
+                .anyMatch(store -> store.lastIndex() == 0);
     }
 
     /** Fills an empty data folder from another, which is only read. */

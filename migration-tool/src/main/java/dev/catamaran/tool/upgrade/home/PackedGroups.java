@@ -93,6 +93,27 @@ public final class PackedGroups {
         }
     }
 
+    /** The persistent services and instances in an archive. */
+    public static RecordSet records(Path archive) throws IOException, Refusal {
+        Path scratch = archive.resolveSibling(archive.getFileName() + ".unpacked");
+        HomeCopy.remove(scratch);
+        try (InputStream in = Files.newInputStream(archive)) {
+            unpack(in, scratch);
+            return recordsIn(scratch);
+        } finally {
+            HomeCopy.remove(scratch);
+        }
+    }
+
+    /** The same in a folder that {@link #unpack} has filled. */
+    static RecordSet recordsIn(Path data) throws IOException, Refusal {
+        // the inspection would take groups without a log for damaged
+        return StandaloneData.inspect(data)
+                .flatMap(home -> home.records().jraft())
+                .orElseThrow(() -> new Refusal("the archive holds no records."))
+                .records();
+    }
+
     /** Gives an empty data folder the groups of an archive. */
     static void unpack(InputStream in, Path data) throws IOException, Refusal {
         Path raft = data.resolve(GroupFolder.RAFT);

@@ -85,12 +85,7 @@ public final class RecordReturn {
         HomeCopy.remove(incoming);
         PackedGroups.unpack(packed, incoming);
         Path groups = incoming.resolve(GroupFolder.RAFT);
-        // the inspection would take groups without a log for damaged
-        RecordSet records =
-                StandaloneData.inspect(incoming)
-                        .flatMap(home -> home.records().jraft())
-                        .orElseThrow(() -> new Refusal("standard input holds no records."))
-                        .records();
+        RecordSet records = PackedGroups.recordsIn(incoming);
         // in the earlier release this group may also hold the 1.x store, so it keeps its switches
         HomeCopy.remove(groups.resolve(BatchRequests.GROUP));
         Path raft = old.resolve(GroupFolder.RAFT);

@@ -58,13 +58,14 @@ record DriverJob(PodTemplates templates) {
      * The account of the driver's pod. It can change only objects that are named here.
      *
      * @param services those that lead to the servers
-     * @param filters whether it may add the ephemeral containers of the packet filter
+     * @param addsContainers whether it may add ephemeral containers, for the packet filter and to
+     *     read the data of a crashed server
      * @param configMaps those that the final files repeat
      */
     List<JsonNode> rights(
             List<String> services,
             Optional<String> then,
-            boolean filters,
+            boolean addsContainers,
             List<String> configMaps) {
         ObjectNames names = templates.names();
         List<String> servers = names.pods(templates.workload().replicas());
@@ -82,7 +83,7 @@ record DriverJob(PodTemplates templates) {
         allow(rules, Kind.POD, "", "create patch", helpers);
         allow(rules, Kind.POD, "/exec", "get create", pods);
         allow(rules, Kind.POD, "/log", "get", pods);
-        if (filters) {
+        if (addsContainers) {
             allow(
                     rules,
                     Kind.POD,

@@ -11,6 +11,7 @@ import dev.catamaran.tool.upgrade.Ticker;
 import dev.catamaran.tool.upgrade.file.Kubernetes;
 import dev.catamaran.tool.upgrade.file.TargetPlugins;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
+import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -195,9 +196,11 @@ public final class JobLauncher {
             }
         }
         List<String> services = own.stream().map(Json::name).toList();
-        boolean filters = file.packetFilter() && kubectl.mayAddEphemeralContainers();
+        boolean addsContainers =
+                (file.packetFilter() || file.way() == Way.OFFLINE)
+                        && kubectl.mayAddEphemeralContainers();
         List<JsonNode> objects =
-                new ArrayList<>(job.rights(services, file.then(), filters, configMaps));
+                new ArrayList<>(job.rights(services, file.then(), addsContainers, configMaps));
 
         objects.add(Json.secret(name, input));
         // first and apart, because kubectl goes on after an object that is refused

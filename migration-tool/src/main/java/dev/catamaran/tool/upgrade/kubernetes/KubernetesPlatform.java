@@ -180,8 +180,8 @@ public final class KubernetesPlatform implements ServerControl {
         return file.way() == Way.OFFLINE;
     }
 
-    private PodSwap.AllPods allPods() throws IOException, InterruptedException {
-        return new PodSwap.AllPods(swap(), context, threads);
+    private AllPods allPods() throws IOException, InterruptedException {
+        return new AllPods(swap(), context, threads);
     }
 
     private synchronized PodSwap swap() throws IOException, InterruptedException {
@@ -314,7 +314,7 @@ public final class KubernetesPlatform implements ServerControl {
             case MEMBER -> parts().pods().stopMember(pod(request));
             case OLD, NEW -> {
                 if (isOffline()) {
-                    allPods().stop(server);
+                    allPods().stop(request, server);
                 } else {
                     swap().stop(request, server);
                 }
@@ -628,6 +628,24 @@ public final class KubernetesPlatform implements ServerControl {
     public Cleanup cleanup() {
         return new KubernetesCleanup(
                 new Kubectl(target.context(), target.namespace()), target, file.addresses());
+    }
+
+    @Override
+    public Optional<String> targetRelease() {
+        try {
+            return api().pods(file.addresses()).stream()
+                            .anyMatch(
+                                    pod ->
+                                            pod.requestedImage(target.container())
+                                                    .equals(target.nacos2Image()))
+                    ? Optional.of(target())
+                    : Optional.empty();
+        } catch (IOException unknown) {
+            return Optional.empty();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return Optional.empty();
+        }
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.catamaran.tool.upgrade.kubernetes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -112,6 +113,29 @@ record Pod(JsonNode json) {
 
     private JsonNode status(String container) {
         return Json.named(json.at("/status/containerStatuses"), container);
+    }
+
+    /** Whether it has this init container, which has not succeeded yet. */
+    boolean awaitsInit(String container) {
+        return !Json.named(json.at("/spec/initContainers"), container).isMissingNode()
+                && initStatus(container).at("/state/terminated/exitCode").asInt(-1) != 0;
+    }
+
+    boolean runsInit(String container) {
+        return initStatus(container).path("state").has("running");
+    }
+
+    private JsonNode initStatus(String container) {
+        return Json.named(json.at("/status/initContainerStatuses"), container);
+    }
+
+    /** The name of a running ephemeral container that begins with this prefix. */
+    Optional<String> runningEphemeralContainer(String prefix) {
+        return Json.list(json, "/status/ephemeralContainerStatuses").stream()
+                .filter(status -> status.path("state").has("running"))
+                .map(status -> Json.text(status, "/name"))
+                .filter(name -> name.startsWith(prefix))
+                .findFirst();
     }
 
     /** Whether a container waits for something that only a person can repair. */

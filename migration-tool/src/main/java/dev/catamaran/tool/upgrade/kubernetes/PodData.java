@@ -24,17 +24,7 @@ record PodData(ApiClient api, Workspace workspace, Workload workload) {
     /** Exists in a transitional pod that a server has run in, or that was filled. */
     private static final String HAS_DATA = "/run/catamaran/has-data";
 
-    /**
-     * The config cache is not needed, and the raft log repeats a whole service for each write, so
-     * it compresses well. Some builds of BusyBox have a tar without --exclude.
-     */
-    static final String PACK =
-            "cd "
-                    + DATA
-                    + " && files=$(find . -mindepth 1 -maxdepth 1 ! -name '.catamaran-*'"
-                    + " ! -name config-data ! -name tenant-config-data)"
-                    + " && set -f && IFS='\n' && "
-                    + ContainerShell.tar("-cz -f - ${files:-.}");
+    static final String PACK = pack(DATA);
 
     /** Is missing in a container that has restarted since its backup, and so has lost its data. */
     static final String BACKED_UP = DATA + "/.catamaran-backed-up";
@@ -43,6 +33,19 @@ record PodData(ApiClient api, Workspace workspace, Workload workload) {
     private static final Duration SHUTDOWN = Duration.ofSeconds(8);
 
     private static final String UNPACK = "cd " + DATA + " && tar -xz -f - && touch " + HAS_DATA;
+
+    /**
+     * The config cache is not needed, and the raft log repeats a whole service for each write, so
+     * it compresses well. Some builds of BusyBox have a tar without --exclude.
+     */
+    static String pack(String folder) {
+        return "cd "
+                + Bash.quoted(folder)
+                + " && files=$(find . -mindepth 1 -maxdepth 1 ! -name '.catamaran-*'"
+                + " ! -name config-data ! -name tenant-config-data)"
+                + " && set -f && IFS='\n' && "
+                + ContainerShell.tar("-cz -f - ${files:-.}");
+    }
 
     /** Backs up a running server, with which a new replacement begins. */
     void backUp(String pod) throws IOException, InterruptedException {

@@ -1,30 +1,16 @@
 package dev.catamaran.tool.upgrade.kubernetes;
 
-import dev.catamaran.tool.live.Parallel;
-import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.container.ContainerSettings;
-import dev.catamaran.tool.upgrade.container.ContainerShell;
 import dev.catamaran.tool.upgrade.container.ReleaseImages;
 import dev.catamaran.tool.upgrade.file.Kubernetes;
 import dev.catamaran.tool.upgrade.kubernetes.PodTemplates.WithSecret;
-import dev.catamaran.tool.upgrade.platform.DataChange;
-import dev.catamaran.tool.upgrade.platform.PlatformContext;
 import dev.catamaran.tool.upgrade.platform.Request;
 import dev.catamaran.tool.upgrade.platform.ServerRole;
-import dev.catamaran.tool.upgrade.process.CommandProcess;
-import dev.catamaran.tool.upgrade.process.CommandProcess.Input;
-import dev.catamaran.tool.upgrade.traffic.Bash;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.stream.Stream;
-import tools.jackson.databind.JsonNode;
 
 /**
  * Swaps the Nacos release of one pod, by changing the template and deleting that pod. Where a claim
@@ -40,15 +26,15 @@ record PodSwap(
         ContainerSettings settings,
         ReleaseImages images) {
 
-    private PodTemplates templates() {
+    PodTemplates templates() {
         return set.templates();
     }
 
-    private String container() {
+    String container() {
         return templates().workload().container();
     }
 
-    private boolean keepsData() {
+    boolean keepsData() {
         return templates().workload().keepsData();
     }
 
@@ -58,7 +44,7 @@ record PodSwap(
                 .release(data.workspace().saved().forImage(settings, image), image, release);
     }
 
-    private WithSecret earlier(Request request) throws IOException {
+    WithSecret earlier(Request request) throws IOException {
         return images.imageOf(request.from()).isPresent()
                 ? template(request.from())
                 : templates().original();
@@ -139,208 +125,5 @@ record PodSwap(
     Optional<String> releaseOf(Pod pod) {
         return Optional.ofNullable(images.releases().get(pod.requestedImage(container())))
                 .filter(release -> !templates().original().made(pod));
-    }
-
-    /**
-     * Swaps the release of all pods at once. The first call usually does the work for all pods.
-     *
-     * <p>A StatefulSet with OrderedReady makes a pod only while the lower ones are Ready, and a
-     * server on Derby is Ready only beside a majority. So idle pods come in between, which are
-     * Ready, and are replaced from the highest down. Without claims, the driver's own claim holds
-     * the data meanwhile, and each new pod waits for its copy.
-     */
-    record AllPods(PodSwap swap, PlatformContext context, int threads) {
-
-        private static final String AWAIT_DATA = "catamaran-await-data";
-        private static final String FILLED = Workload.DATA + "/.catamaran-filled";
-
-        private static final String UNPACK =
-                "mkdir -p data && cd data && find . -mindepth 1 -maxdepth 1 ! -name"
-                    + " catamaran-releases -exec rm -rf {} + && tar -xzf \"$1\" && tar -xf \"$2\""
-                    + " && rm -f .copied && sync -f .";
-
-        private static final String PACK =
-                "tar -C data --exclude=./catamaran-releases -cf \"$1\" .";
-
-        private List<String> names() {
-            return context.file().addresses().stream().map(Kubernetes::pod).toList();
-        }
-
-        boolean isIdle(String pod) throws IOException, InterruptedException {
-            return swap.templates().readyIdle().made(swap.set.api().pod(pod));
-        }
-
-        void stop(ServerRole server) throws IOException, InterruptedException {
-            synchronized (swap) {
-                WithSecret idle = swap.templates().readyIdle();
-                List<Pod> servers =
-                        swap.pods.all().stream()
-                                .filter(pod -> !idle.made(pod) && !pod.isDeleted())
-                                .toList();
-                if (!servers.isEmpty()) {
-                    swap.set.prepare();
-                    swap.pods.signalPeerFinders("STOP");
-                }
-                if (!swap.keepsData()) {
-                    Parallel.map(servers, threads, pod -> copyOut(pod, server));
-                }
-                swap.set.use(idle);
-                for (Pod pod : swap.pods.all()) {
-                    if (!idle.made(pod)) {
-                        OperatorWorkload.protectRaftData(
-                                swap.set.api(), pod, swap.templates().workload());
-                        swap.set.api().delete(pod, swap.keepsData() ? PodRestart.STOP_SECONDS : 1);
-                    }
-                }
-                for (String name : names()) {
-                    swap.set.waiter().forPod(name, pod -> idle.made(pod) && pod.isRunning());
-                    // a later stop would take these copies for those of an interrupted one
-                    Files.deleteIfExists(swap.data.workspace().changedData(name));
-                    Files.deleteIfExists(swap.data.workspace().runningData(name));
-                }
-            }
-        }
-
-        private Pod copyOut(Pod pod, ServerRole server) throws IOException, InterruptedException {
-            Workspace workspace = swap.data.workspace();
-            String name = pod.name();
-            try {
-                if (server == ServerRole.NEW || Files.notExists(workspace.runningData(name))) {
-                    swap.data.backUp(name);
-                }
-                swap.data.freezeAndSaveChanges(name, swap.set.waiter().ticker(), swap.log);
-            } catch (IOException e) {
-                Pod now = swap.set.api().pod(name);
-                if (server == ServerRole.OLD
-                        || (now.isRunning() && !now.hasCrashed(swap.container()))) {
-                    throw e;
-                }
-                swap.log.accept(
-                        "  warning: the server in %s does not run, so its data cannot be copied"
-                                .formatted(name));
-                return pod;
-            }
-            inHome(name, UNPACK, workspace.runningData(name), workspace.changedData(name));
-            return pod;
-        }
-
-        private void inHome(String pod, String script, Path... files)
-                throws IOException, InterruptedException {
-            List<String> command = new ArrayList<>(List.of("sh", "-c", "cd \"$0\" && " + script));
-            command.add(swap.data.workspace().home(pod).toString());
-            Stream.of(files).map(Path::toString).forEach(command::add);
-            context.programs().ask(command, Input.NONE).outOrFail("the data of " + pod + ": ");
-        }
-
-        void changeData(
-                Request request, DataChange change, List<String> options, Optional<Path> input)
-                throws IOException, StepFailedException, InterruptedException {
-            String pod = Kubernetes.pod(request.address());
-            if (!swap.keepsData()) {
-                List<String> command = new ArrayList<>(List.of("catamaran"));
-                command.addAll(change.verb(swap.data.workspace().home(pod).toString(), options));
-                context.programs()
-                        .run(
-                                request.command(),
-                                request.address(),
-                                List.of(command),
-                                Input.of(input));
-                return;
-            }
-            if (!isIdle(pod)) {
-                throw new IOException(pod + " runs a server again, so its data cannot be changed");
-            }
-            String script =
-                    (input.isEmpty() ? ":" : "cat")
-                            + " >/tmp/input && unset JAVA_TOOL_OPTIONS _JAVA_OPTIONS && catamaran "
-                            + Bash.line(change.verb(ContainerShell.HOME, options))
-                            + " </tmp/input";
-            try (OutputStream out =
-                    change == DataChange.PACK_OLD || change == DataChange.PACK_NEW
-                            ? Files.newOutputStream(
-                                    CommandProcess.packedFile(context.job(), request.address()))
-                            : OutputStream.nullOutputStream()) {
-                swap.set.api().exec(pod, swap.container(), script, input, out);
-            }
-        }
-
-        void start(Request request, ServerRole server) throws IOException, InterruptedException {
-            synchronized (swap) {
-                WithSecret next =
-                        server == ServerRole.NEW
-                                ? swap.template(request.to())
-                                : swap.earlier(request);
-                Waiter waiter = swap.set.waiter();
-                List<String> names = namesToStart(request, server);
-                swap.set.use(next);
-                if (!swap.keepsData() && !swap.pods.all().stream().allMatch(next::made)) {
-                    swap.set.useVariant(
-                            swap.templates().awaitingData(next.template(), AWAIT_DATA, FILLED));
-                }
-                for (int i = names.size() - 1; i >= 0; i--) {
-                    String name = names.get(i);
-                    Pod pod = waiter.forPod(name, one -> !one.isDeleted());
-                    if (!next.made(pod)) {
-                        swap.set.api().delete(pod, 1);
-                        waiter.forPod(name, one -> next.made(one) && !one.isDeleted());
-                    }
-                }
-                if (!swap.keepsData()) {
-                    Parallel.map(names, threads, this::fill);
-                    swap.set.useVariant(next.template());
-                }
-                for (String name : names) {
-                    waiter.forPod(name, pod -> pod.hasImages() || pod.hasCrashed(swap.container()));
-                }
-            }
-        }
-
-        /** The driver starts the last pod on its own, so that it converts an external database. */
-        private List<String> namesToStart(Request request, ServerRole server) {
-            String last = names().get(names().size() - 1);
-            return server == ServerRole.NEW
-                            && !Boolean.TRUE.equals(swap.settings.report().derby())
-                            && Kubernetes.pod(request.address()).equals(last)
-                    ? List.of(last)
-                    : names();
-        }
-
-        private Pod fill(String name) throws IOException, InterruptedException {
-            Function<Pod, JsonNode> state =
-                    pod ->
-                            Json.named(pod.json().at("/status/initContainerStatuses"), AWAIT_DATA)
-                                    .path("state");
-            Pod pod =
-                    swap.set
-                            .waiter()
-                            .forPod(
-                                    name,
-                                    one ->
-                                            Json.named(
-                                                                    one.json()
-                                                                            .at(
-                                                                                    "/spec/initContainers"),
-                                                                    AWAIT_DATA)
-                                                            .isMissingNode()
-                                                    || state.apply(one).has("running")
-                                                    || state.apply(one).has("terminated"));
-            if (state.apply(pod).has("running")) {
-                Path archive = swap.data.workspace().home(name).resolve("next.tar");
-                inHome(name, PACK, archive);
-                String script =
-                        "if [ -f %2$s ]; then cat >/dev/null; else tar -C %1$s -xf - && cat >/dev/null; fi"
-                                .formatted(Workload.DATA, FILLED);
-                swap.set
-                        .api()
-                        .exec(
-                                name,
-                                AWAIT_DATA,
-                                script,
-                                Optional.of(archive),
-                                OutputStream.nullOutputStream());
-                swap.set.api().shell(name, AWAIT_DATA).text("touch " + FILLED);
-            }
-            return pod;
-        }
     }
 }

@@ -82,6 +82,11 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
             return pod.isOf(template);
         }
 
+        /** A variant of the template, with the same digest and Secret. */
+        WithSecret with(ObjectNode variant) {
+            return new WithSecret(variant, secretName, secret);
+        }
+
         ObjectNode secretObject() {
             return Json.secret(secretName, secret);
         }

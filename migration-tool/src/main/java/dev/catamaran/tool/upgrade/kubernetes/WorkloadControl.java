@@ -75,6 +75,11 @@ record WorkloadControl(ApiClient api, Waiter waiter, PodTemplates templates) {
                 && (InterimTemplate.isInterim(current) || workload().kind() == Kind.DEPLOYMENT)) {
             return;
         }
+        useVariant(next);
+    }
+
+    /** The same, also if the template in use has the same digest. */
+    void useVariant(PodTemplates.WithSecret next) throws IOException, InterruptedException {
         api.apply(Kind.SECRET, next.secretObject());
         if (api.find(Kind.CONFIG_MAP, names().servers()).isEmpty()) {
             ObjectNode choices = Kind.CONFIG_MAP.named(names().servers());
@@ -84,11 +89,6 @@ record WorkloadControl(ApiClient api, Waiter waiter, PodTemplates templates) {
             api.apply(Kind.CONFIG_MAP, choices);
         }
         setAndAwait(interim(next.template()));
-    }
-
-    /** The same for a variant of the template in use, which has the same digest. */
-    void useVariant(JsonNode template) throws IOException, InterruptedException {
-        setAndAwait(interim(template));
     }
 
     private JsonNode interim(JsonNode template) throws IOException, InterruptedException {

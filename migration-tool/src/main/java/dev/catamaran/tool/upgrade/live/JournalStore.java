@@ -215,6 +215,15 @@ record JournalStore(
     }
 
     @Override
+    public RegistryTable mergedRecords() throws IOException {
+        try {
+            return PackedGroups.records(CommandProcess.mergedFile(folder)).table();
+        } catch (Refusal damaged) {
+            throw new IOException(damaged.getMessage(), damaged);
+        }
+    }
+
+    @Override
     public Optional<RegistryTable> carried() throws IOException {
         return records(CommandProcess.carriedFile(folder));
     }

@@ -1,6 +1,8 @@
 package dev.catamaran.tool.upgrade.restart;
 
 import dev.catamaran.registry.convert.Conversion;
+import dev.catamaran.registry.digest.RegistryTable;
+import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.upgrade.Canary;
 import dev.catamaran.tool.upgrade.Mark;
 import dev.catamaran.tool.upgrade.Observer;
@@ -13,6 +15,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -28,11 +31,7 @@ final class ClusterTransfer {
 
     private static final Duration READ_LIMIT = Duration.ofSeconds(30);
 
-    static final Action CONVERT =
-            Action.unlessStarted(
-                    "convert-data",
-                    restart ->
-                            transfer(restart, CommandName.PACK_OLD, CommandName.PREPARE_NEW, true));
+    static final Action CONVERT = Action.unlessStarted("convert-data", ClusterTransfer::convert);
 
     static final Action RETURN =
             Action.unlessStarted("return-data", ClusterTransfer::returnData)
@@ -45,33 +44,26 @@ final class ClusterTransfer {
 
     private ClusterTransfer() {}
 
-    /** Begins anew in every run, so that all servers get the same merged archive. */
-    private static void transfer(
-            Restart restart, CommandName pack, CommandName unpack, boolean withConfigs)
+    private static void convert(Restart restart)
             throws IOException, StepFailedException, InterruptedException {
-        RunningJob job = restart.job();
-        List<String> nodes = restart.observer().addresses();
-        for (String node : nodes) {
-            job.forget(List.of(pack, unpack), node);
+        repeatEverywhere(restart, CommandName.PACK_OLD);
+        merge(restart, restart.observer().addresses(), true);
+        repeatEverywhere(restart, CommandName.PREPARE_NEW);
+    }
+
+    /** Every run begins anew, so that all servers get the same merged archive. */
+    private static void repeatEverywhere(Restart restart, CommandName command)
+            throws IOException, StepFailedException, InterruptedException {
+        for (String node : restart.observer().addresses()) {
+            restart.job().forget(List.of(command), node);
         }
-        try {
-            job.onceAtAllNodesTogether(pack);
-        } catch (StepFailedException failed) {
-            // a rollback must not depend on a broken server, if the others include one of every
-            // majority
-            long packed = nodes.stream().filter(node -> job.hasRun(pack, node)).count();
-            if (pack == CommandName.PACK_OLD || packed * 2 < nodes.size()) {
-                throw failed;
-            }
-            restart.warn("the other servers' data is used: " + failed.getMessage());
-        }
-        Set<String> instances =
-                job.store()
-                        .mergePacked(
-                                nodes.stream().filter(node -> job.hasRun(pack, node)).toList(),
-                                withConfigs);
-        job.store().save(Saved.CONVERTED, instances.toArray(String[]::new));
-        job.onceAtAllNodesTogether(unpack);
+        restart.job().onceAtAllNodesTogether(command);
+    }
+
+    private static void merge(Restart restart, List<String> nodes, boolean withConfigs)
+            throws IOException {
+        Set<String> instances = restart.job().store().mergePacked(nodes, withConfigs);
+        restart.job().store().save(Saved.CONVERTED, instances.toArray(String[]::new));
     }
 
     private static void returnData(Restart restart)
@@ -80,19 +72,50 @@ final class ClusterTransfer {
         if (AllServers.hasBegun(job, restart.observer(), CommandName.PUT_BACK)) {
             return;
         }
-        try {
-            transfer(
-                    restart,
-                    CommandName.PACK_NEW,
-                    CommandName.RETURN_PACKED,
-                    !job.has(Mark.LOST_CONTENT));
-        } catch (StepFailedException failed) {
-            // once one server has the new data, all need it
-            if (AllServers.hasBegun(job, restart.observer(), CommandName.RETURN_PACKED)) {
-                throw failed;
+        List<String> packed = packReadable(restart);
+        if (packed.isEmpty()) {
+            return;
+        }
+        merge(restart, packed, !job.has(Mark.LOST_CONTENT));
+        if (mayReturnTo1x(restart)) {
+            // no server may have answered before the stop, or a client has written since
+            Optional<String> loss = lossIn1x(job.store().mergedRecords());
+            if (loss.isPresent()) {
+                requireConsent(restart, loss.get());
             }
-            requireConsent(
-                    restart, "every write since the upgrade, because " + failed.getMessage());
+        }
+        repeatEverywhere(restart, CommandName.RETURN_PACKED);
+    }
+
+    /**
+     * Returns the servers whose data could be packed. A rollback must not depend on a broken
+     * server, so it needs consent only if the others may lack an acknowledged write.
+     */
+    private static List<String> packReadable(Restart restart)
+            throws IOException, StepFailedException, InterruptedException {
+        RunningJob job = restart.job();
+        List<String> nodes = restart.observer().addresses();
+        try {
+            repeatEverywhere(restart, CommandName.PACK_NEW);
+            return nodes;
+        } catch (StepFailedException failed) {
+            List<String> packed =
+                    nodes.stream().filter(node -> job.hasRun(CommandName.PACK_NEW, node)).toList();
+            if (packed.size() * 2 >= nodes.size()) {
+                restart.warn("the other servers' data is used: " + failed.getMessage());
+            } else if (!packed.isEmpty()) {
+                requireConsent(
+                        restart,
+                        "any write that has not reached %s, because %s"
+                                .formatted(String.join(" or ", packed), failed.getMessage()));
+            } else if (AllServers.hasBegun(job, restart.observer(), CommandName.RETURN_PACKED)) {
+                // once one server has the new data, all need it
+                throw failed;
+            } else {
+                requireConsent(
+                        restart, "every write since the upgrade, because " + failed.getMessage());
+            }
+            return packed;
         }
     }
 
@@ -127,36 +150,53 @@ final class ClusterTransfer {
         }
     }
 
+    /** Asks while the servers still run. {@link #RETURN} asks again, about the data itself. */
     private static void requireReturnable(Restart restart)
             throws IOException, StepFailedException, InterruptedException {
-        String node = restart.node();
-        if (!restart.facts().leaving().runs().test(restart.facts().cluster().node(node))) {
-            return;
-        }
-        if (!restart.job().usesMysql() && restart.gate().content(restart.step()).findsLoss(node)) {
+        List<String> answering = restart.facts().cluster().where(restart.facts().leaving().runs());
+        if (answering.contains(restart.node())
+                && !restart.job().usesMysql()
+                && restart.gate().content(restart.step()).findsLoss(restart.node())) {
             requireConsent(
                     restart,
                     "the configs and users that were written to Derby since the upgrade, because"
                             + " that database lacks earlier content");
         }
-        if (restart.job().inspector().savedRelease(node).orElse("").startsWith("1.")) {
-            List<String> unfit =
-                    restart
-                            .observer()
-                            .inventory(node, READ_LIMIT)
-                            .records()
-                            .entries()
-                            .values()
-                            .stream()
-                            .flatMap(entry -> Conversion.toV2(entry).value().stream())
-                            .map(Conversion::toV1)
-                            .flatMap(converted -> converted.losses().blocking().stream())
-                            .map(loss -> loss.key() + ": " + loss.what())
-                            .toList();
-            if (!unfit.isEmpty()) {
-                requireConsent(restart, "what Nacos 1.x cannot hold: " + String.join("; ", unfit));
+        if (!restart.gate().accepts(WRITES_LOST) && mayReturnTo1x(restart)) {
+            Optional<String> loss =
+                    recordsAtAny(restart, answering).flatMap(ClusterTransfer::lossIn1x);
+            if (loss.isPresent()) {
+                requireConsent(restart, loss.get());
             }
         }
+    }
+
+    private static Optional<RegistryTable> recordsAtAny(Restart restart, List<String> nodes)
+            throws InterruptedException {
+        for (String node : nodes) {
+            try {
+                return Optional.of(restart.observer().inventory(node, READ_LIMIT).records());
+            } catch (StepFailedException unreadable) {
+                restart.warn(String.valueOf(unreadable.getMessage()));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** A release that cannot be read may be 1.x. */
+    private static boolean mayReturnTo1x(Restart restart) throws IOException, InterruptedException {
+        String release = restart.job().inspector().savedRelease(restart.node()).orElse("");
+        return !NacosReleases.is(release, NacosReleases::servesGrpc);
+    }
+
+    private static Optional<String> lossIn1x(RegistryTable records) {
+        return records.entries().values().stream()
+                .flatMap(entry -> Conversion.toV2(entry).value().stream())
+                .map(Conversion::toV1)
+                .flatMap(converted -> converted.losses().blocking().stream())
+                .map(loss -> loss.key() + ": " + loss.what())
+                .reduce((all, next) -> all + "; " + next)
+                .map("what Nacos 1.x cannot hold: "::concat);
     }
 
     private static void requireConsent(Restart restart, String loss)

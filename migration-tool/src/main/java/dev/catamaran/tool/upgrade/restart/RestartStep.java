@@ -121,7 +121,7 @@ public final class RestartStep {
         return observer.file().way() == Way.OFFLINE;
     }
 
-    /** The first node stands for all, in the journal and for the actions that need one server. */
+    /** The first node stands for all in the journal. Actions get one that answers, if any does. */
     private void replaceAll() throws IOException, StepFailedException, InterruptedException {
         String first = observer.addresses().get(0);
         if (!job.has(Mark.NODE)) {
@@ -137,8 +137,9 @@ public final class RestartStep {
                         || !cluster.where(leaving().runs()).isEmpty())) {
             job.set(Mark.TARGET_STARTED);
         }
+        String answering = cluster.where(leaving().runs()).stream().findFirst().orElse(first);
         runner.run(
-                facts(first, cluster),
+                facts(answering, cluster),
                 AllServers.resume(observer, job, cluster, leaving(), coming()));
     }
 

@@ -147,10 +147,22 @@ class ClusterDataTest {
         }
 
         RecordSet wanted = recordsOf(later.resolve("data"));
+        assertThat(PackedGroups.records(merged).table().entries().keySet())
+                .isEqualTo(wanted.table().entries().keySet());
         assertThat(instances).hasSize(wanted.table().instanceCount()).hasSizeGreaterThan(10);
         assertThat(RecordChanges.ofInstances(recordsOf(old).effective(), wanted.effective()).size())
                 .isZero();
         assertThat(oldLog).doesNotExist();
+    }
+
+    @Test
+    void aServerThatHasStartedEmptyDoesNotCountInARollback() throws Exception {
+        Path home = folder.resolve("home");
+        ConfigGroupFixture.writeEmptyLog(home);
+
+        assertThatThrownBy(() -> pack(home, Reader.EARLIER))
+                .isInstanceOf(Refusal.class)
+                .hasMessageContaining("has started empty");
     }
 
     @Test

@@ -2,7 +2,9 @@ package dev.catamaran.tool.upgrade.hosts;
 
 import dev.catamaran.tool.upgrade.Faults.Kind;
 import dev.catamaran.tool.upgrade.Scenario.Direction;
+import dev.catamaran.tool.upgrade.Scenario.Option;
 import dev.catamaran.tool.upgrade.file.Way;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 
@@ -43,5 +45,18 @@ class HostsSeparateScenarioTest extends HostsScenarios {
     void aRollbackAfterAnUndoRestoresTheOfflineFlag() throws Exception {
         survivesKillAfter(
                 "start-old 127.0.0.1: 127.0.0.1 start-old #1", Way.SINGLE, Direction.UNDO, true);
+    }
+
+    @Test
+    @Tag("full")
+    void aRollbackAfterAnOfflineUndoKeepsTheOldServersData() throws Exception {
+        survives(
+                Kind.KILL_AFTER,
+                "start-old 127.0.0.2: 127.0.0.2 start-old #1",
+                0,
+                Way.OFFLINE,
+                Direction.UNDO,
+                true,
+                Option.DERBY);
     }
 }

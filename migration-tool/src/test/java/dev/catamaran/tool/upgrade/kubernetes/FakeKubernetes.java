@@ -56,6 +56,11 @@ final class FakeKubernetes extends ApiClient {
 
     boolean allowsEphemeralContainers = true;
 
+    /** Whether a deleted pod of the workload gets a successor. */
+    boolean canSchedule = true;
+
+    Runnable onTemplateChange = () -> {};
+
     /** What {@code filter.sh} prints for these actions in place of its program. */
     Set<String> filterAnswersNone = Set.of();
 
@@ -96,10 +101,13 @@ final class FakeKubernetes extends ApiClient {
         String strategy = Json.text(new Workload(workload, "server").strategy(), "/type");
         String revision = "r" + Json.canonical(template).hashCode();
         revisions.put(revision, template.deepCopy());
+        if (!revision.equals(Json.text(workload, "/status/updateRevision"))) {
+            onTemplateChange.run();
+        }
         ObjectNode status = workload.withObject("/status").put("updateRevision", revision);
         int partition = workload.at("/spec/updateStrategy/rollingUpdate/partition").asInt(0);
         boolean isHeld = workload.at("/spec/paused").asBoolean(false) || partition > 0;
-        boolean mayCreate = true;
+        boolean mayCreate = canSchedule;
         for (String address : addresses) {
             String name = Kubernetes.pod(address);
             if (pods.containsKey(name)
@@ -259,6 +267,12 @@ final class FakeKubernetes extends ApiClient {
         reconcile();
     }
 
+    /** Deletes a pod behind the driver's back. */
+    void evict(String name) {
+        removePod(name);
+        reconcile();
+    }
+
     private static String podKey(String name) {
         return name.startsWith("nacos-hash-") ? "nacos-0" : name;
     }
@@ -288,7 +302,7 @@ final class FakeKubernetes extends ApiClient {
     }
 
     private boolean isReady(String address) {
-        if (podAt(address).filter(FakePod::hasStarted).isEmpty()) {
+        if (podAt(address).filter(pod -> new Pod(pod.json).isRunning()).isEmpty()) {
             return false;
         }
         FakePod pod = podAt(address).orElseThrow();
@@ -345,6 +359,7 @@ final class FakeKubernetes extends ApiClient {
         if (!allowsEphemeralContainers) {
             return new Response(key, 403, "{\"message\": \"violates PodSecurity\"}");
         }
+        assertThat(body).as("an ephemeral container").doesNotContain("subPath");
         ObjectNode pod = objects.get(key.replace("/ephemeralcontainers", ""));
         for (JsonNode container :
                 dryRun ? Json.object() : Json.parse(body).at("/spec/ephemeralContainers")) {

@@ -7,6 +7,7 @@ import dev.catamaran.tool.upgrade.Setup;
 import dev.catamaran.tool.upgrade.container.FakeImages;
 import dev.catamaran.tool.upgrade.container.FakeVolume;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -37,6 +38,7 @@ final class FakePod {
     private String awaiting;
 
     private boolean terminated;
+    private boolean crashed;
     private boolean backedUp;
     private int starts;
     private String formerAddresses = "";
@@ -61,16 +63,33 @@ final class FakePod {
         status.putArray("initContainerStatuses");
         for (String name : Json.names(json, "/spec/initContainers")) {
             Json.addNamed(status, "initContainerStatuses", name)
-                    .withObject(name.equals(awaiting) ? "/state/running" : "/state/terminated");
+                    .set(
+                            "state",
+                            Fixtures.yaml(
+                                    name.equals(awaiting)
+                                            ? "running: {}"
+                                            : "terminated: {exitCode: 0}"));
         }
         for (String name : Json.names(json, "/spec/containers")) {
             ObjectNode container = Json.addNamed(status, "containerStatuses", name);
-            if (hasStarted()) {
+            if (crashed && name.equals("server")) {
+                container
+                        .put("restartCount", 5)
+                        .withObject("/state/waiting")
+                        .put("reason", "CrashLoopBackOff");
+            } else if (hasStarted()) {
                 container.withObject("/state/running").put("startedAt", "2020-01-01T00:00:00Z");
             } else {
                 container.withObject("/state/waiting").put("reason", "PodInitializing");
             }
         }
+    }
+
+    /** From now on, the server's container ends whenever it starts. Its volumes stay. */
+    void crash() {
+        crashed = true;
+        terminated = true;
+        showStatus();
     }
 
     boolean hasStarted() {
@@ -106,7 +125,23 @@ final class FakePod {
     }
 
     byte[] exec(String container, String script, String input) throws IOException {
-        if (!Json.named(json.at("/spec/ephemeralContainers"), container).isMissingNode()) {
+        JsonNode ephemeral = Json.named(json.at("/spec/ephemeralContainers"), container);
+        if (ephemeral.has("volumeMounts")) {
+            JsonNode mount = ephemeral.at("/volumeMounts/0");
+            JsonNode own =
+                    Json.list(Json.container(json, "server"), "/volumeMounts").stream()
+                            .filter(one -> Workload.mountPath(one).equals(Workload.DATA))
+                            .findAny()
+                            .orElseThrow();
+            assertThat(mount.path("name")).isEqualTo(own.path("name"));
+            assertThat(script)
+                    .contains(
+                            Path.of(Workload.mountPath(mount), Json.text(own, "/subPath"))
+                                    .toString());
+            return images.read(FakeImages.CATAMARAN, data, script);
+        }
+        if (!ephemeral.isMissingNode()) {
+
             formerAddresses = input.contains("_former") ? input : formerAddresses;
             return "nftables".getBytes(UTF_8);
         }
@@ -115,7 +150,7 @@ final class FakePod {
                         Json.named(
                                 json.at(hasStarted() ? "/spec/containers" : "/spec/initContainers"),
                                 container));
-        if (image.isEmpty()) {
+        if (image.isEmpty() || crashed) {
             throw new IOException("the pod has no running container " + container);
         }
         if (script.contains("-newer") && !backedUp) {

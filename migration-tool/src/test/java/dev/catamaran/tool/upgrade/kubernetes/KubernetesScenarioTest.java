@@ -2,9 +2,11 @@ package dev.catamaran.tool.upgrade.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.catamaran.tool.upgrade.Faults;
 import dev.catamaran.tool.upgrade.Handover;
 import dev.catamaran.tool.upgrade.Scenario;
 import dev.catamaran.tool.upgrade.Scenario.Direction;
+import dev.catamaran.tool.upgrade.Scenario.Option;
 import dev.catamaran.tool.upgrade.ScenarioContract;
 import dev.catamaran.tool.upgrade.ScenarioRun;
 import dev.catamaran.tool.upgrade.Setup;
@@ -128,6 +130,20 @@ class KubernetesScenarioTest extends ScenarioContract {
                 Way.ROLLING,
                 Scenario.Direction.ROLLBACK,
                 false);
+    }
+
+    @Test
+    void aRollbackFollowsAnUndoWhosePodsStillWaitForTheirData() throws Exception {
+        survives(
+                Faults.Kind.DISK_FULL,
+                "start-new nacos-0.peers: exec nacos-0 #1",
+                1,
+                Way.OFFLINE,
+                Direction.FORWARD,
+                true,
+                Option.DERBY,
+                Option.NO_CLAIMS,
+                Option.ORDERED);
     }
 
     private void passesWith(Consumer<FakeKubernetes> cluster, Way way, Direction direction)
