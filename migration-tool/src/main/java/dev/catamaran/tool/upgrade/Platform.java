@@ -24,6 +24,9 @@ public interface Platform {
     default void finishStart(CommandName start, String address, Step step)
             throws StepFailedException, InterruptedException {}
 
+    /** Brings back the servers that have waited for a driver since the last run of this step. */
+    default void resumeRoll(Step step) throws StepFailedException, InterruptedException {}
+
     /**
      * The end of a server's log, if its process has ended since this command started it. Empty if
      * it runs, or if that is unknown. Called from another thread than {@link #run}.

@@ -152,6 +152,11 @@ public interface PlatformInspector {
         return Optional.empty();
     }
 
+    /** The nodes in the order in which a roll should replace them; none if any order will do. */
+    default List<String> rollOrder() {
+        return List.of();
+    }
+
     /** Whether commands for different nodes may run at the same time. */
     default boolean runsCommandsSideBySide() {
         return false;

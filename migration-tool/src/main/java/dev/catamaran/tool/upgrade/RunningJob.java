@@ -364,6 +364,13 @@ public final class RunningJob implements TemporarySettings.Journal {
         return new Step(step.kind(), step.number(), mark(Mark.FROM).orElse(step.from()), step.to());
     }
 
+    /** To be called as a run begins. */
+    public void resumeRoll() throws StepFailedException, InterruptedException {
+        if (progress.current().filter(Step::isOfRoll).isPresent()) {
+            platform.resumeRoll(step());
+        }
+    }
+
     /**
      * A killed run may have brought a server up, but not yet made it the one that a reboot starts.
      */

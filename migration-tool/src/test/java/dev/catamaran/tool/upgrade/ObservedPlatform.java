@@ -15,7 +15,11 @@ import java.util.Optional;
  * Passes the driver's calls to a real platform, and tells the simulation of commands and fences.
  */
 record ObservedPlatform(
-        Platform real, SimulatedCluster cluster, SimulatedProcesses processes, Faults faults)
+        Platform real,
+        SimulatedCluster cluster,
+        SimulatedProcesses processes,
+        Faults faults,
+        List<String> order)
         implements Platform {
 
     @Override
@@ -43,6 +47,11 @@ record ObservedPlatform(
     public void finishStart(CommandName start, String address, Step step)
             throws StepFailedException, InterruptedException {
         real.finishStart(start, address, step);
+    }
+
+    @Override
+    public void resumeRoll(Step step) throws StepFailedException, InterruptedException {
+        real.resumeRoll(step);
     }
 
     @Override
@@ -76,6 +85,8 @@ record ObservedPlatform(
                                     // each call would add a process to every command of every run
                                     case "saveProgress", "readProgress" ->
                                             method.invoke(cluster, arguments);
+                                    case "rollOrder" ->
+                                            order.isEmpty() ? real.inspector().rollOrder() : order;
                                     case "traffic" -> observe(real.inspector().traffic());
                                     default -> method.invoke(real.inspector(), arguments);
                                 };

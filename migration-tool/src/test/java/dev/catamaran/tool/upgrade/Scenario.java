@@ -30,7 +30,8 @@ public record Scenario(
         TWO_SERVERS("servers=2"),
         DERBY("storage=derby|example=cluster-embedded"),
         NO_CLAIMS("no-claims"),
-        ORDERED("ordered");
+        ORDERED("ordered"),
+        DELETED_PODS("deleted-pods");
 
         private final String pattern;
 
@@ -72,9 +73,9 @@ public record Scenario(
                         .collect(Collectors.toSet()));
     }
 
-    /** The table has only one offline row for each deployment, so it runs in every direction. */
+    /** The table has only one such row for each deployment, so it runs in every direction. */
     private Stream<Scenario> directions() {
-        return way == Way.OFFLINE
+        return way == Way.OFFLINE || has(Option.DELETED_PODS)
                 ? Stream.of(Direction.FORWARD, Direction.UNDO, Direction.ROLLBACK)
                         .map(one -> new Scenario(setup, way, one, from, to, options))
                 : Stream.of(this);

@@ -7,6 +7,7 @@ import dev.catamaran.tool.live.Credentials;
 import dev.catamaran.tool.live.HostNames;
 import dev.catamaran.tool.live.ServerAddress;
 import dev.catamaran.tool.model.Member;
+import dev.catamaran.tool.upgrade.Scenario.Option;
 import dev.catamaran.tool.upgrade.driver.Driver;
 import dev.catamaran.tool.upgrade.driver.Driver.Outcome;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
@@ -44,6 +45,9 @@ public final class ScenarioRun {
     private record Stage(Outcome outcome, String hanging, String release, boolean withFaults) {}
 
     UnaryOperator<Platform> plantedBug = platform -> platform;
+
+    /** Replaces the order in which the platform wants its servers rolled. */
+    public List<String> order = List.of();
 
     private final Scenario scenario;
     private final Path folder;
@@ -108,21 +112,26 @@ public final class ScenarioRun {
         return new Stage(Outcome.UPGRADED, "", scenario.to(), withFaults);
     }
 
+    private Stage pause(boolean withFaults) {
+        return new Stage(Outcome.PAUSED, "", "", withFaults);
+    }
+
     private Stage rollback() {
         return new Stage(Outcome.ROLLED_BACK, "", scenario.from(), true);
     }
 
     private List<Stage> stages() {
         return switch (scenario.direction()) {
-            case FORWARD -> List.of(upgrade(true));
+            case FORWARD ->
+                    scenario.has(Option.DELETED_PODS)
+                            ? List.of(pause(true), upgrade(true))
+                            : List.of(upgrade(true));
             case RESTART -> List.of(new Stage(Outcome.RESTARTED, "", scenario.from(), true));
             case ROLLBACK ->
                     List.of(
-                            new Stage(
-                                    scenario.way().hasOutage() ? Outcome.UPGRADED : Outcome.PAUSED,
-                                    "",
-                                    "",
-                                    false),
+                            scenario.way().hasOutage()
+                                    ? new Stage(Outcome.UPGRADED, "", "", false)
+                                    : pause(false),
                             rollback());
             case UNDO ->
                     scenario.way() == Way.STAGED
@@ -142,6 +151,9 @@ public final class ScenarioRun {
             for (Stage stage : stages()) {
                 boolean struckEarlier = faults.hasStruck();
                 Optional<Driver.Result> result = run(stage);
+                if (scenario.has(Option.DELETED_PODS) && !hasFinished(result)) {
+                    deletePods();
+                }
                 if (!struckEarlier && faults.hasStruck() && !hasFinished(result)) {
                     if (!setup.reactionTime().isZero()) {
                         cluster.advance(setup.reactionTime().toMillis());
@@ -158,6 +170,33 @@ public final class ScenarioRun {
         }
     }
 
+    /**
+     * While no driver runs, each pod must return with its release. Only the one that is being
+     * replaced may wait.
+     */
+    private void deletePods() throws IOException {
+        Optional<String> replacing =
+                Optional.ofNullable(operator.progress())
+                        .flatMap(progress -> progress.mark(Mark.NODE));
+        for (SimulatedCluster.Machine machine : cluster.machines) {
+            Optional<String> release = setup.server(machine.address).map(Setup.Server::release);
+            setup.deletePod(machine.address);
+            Optional<String> returned = setup.server(machine.address).map(Setup.Server::release);
+            if (release.isPresent() && returned.equals(release)) {
+                processes.adopt(machine);
+            } else {
+                assertThat(replacing)
+                        .as("%s ran %s, and returned with %s", machine.address, release, returned)
+                        .contains(machine.address);
+                processes.follow();
+            }
+            if (scenario.has(Option.ORDERED) && !cluster.answers(machine)) {
+                // Kubernetes would create no higher pod until this one is Ready
+                return;
+            }
+        }
+    }
+
     /** Runs the upgrade, and leaves the judgement to the caller. */
     Driver.Result upgradeOnce(Setup given) throws Exception {
         try {
@@ -170,6 +209,10 @@ public final class ScenarioRun {
 
     public void requireUpgrade() throws Exception {
         require(upgrade(false));
+    }
+
+    public void requirePause() throws Exception {
+        require(pause(false));
     }
 
     public void requireRollback() throws Exception {
@@ -275,7 +318,7 @@ public final class ScenarioRun {
                                     cluster,
                                     operator.output::add));
             operator.platform =
-                    new ObservedPlatform(plantedBug.apply(real), cluster, processes, faults);
+                    new ObservedPlatform(plantedBug.apply(real), cluster, processes, faults, order);
             return Optional.of(
                     switch (stage.outcome()) {
                         case ROLLED_BACK -> operator.rollback();

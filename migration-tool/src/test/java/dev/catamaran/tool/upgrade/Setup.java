@@ -48,6 +48,11 @@ public interface Setup {
     /** Ends every process, and starts what the platform starts by itself. */
     void reboot() throws Exception;
 
+    /** Deletes a node's pod behind the driver's back. */
+    default void deletePod(String address) {
+        throw new UnsupportedOperationException("this set-up has no pods");
+    }
+
     /** Asserts that a finished job has left no helper, trial or temporary setting behind. */
     void assertHandedBack() throws Exception;
 

@@ -11,6 +11,7 @@ import dev.catamaran.tool.upgrade.plan.Software;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,6 +41,7 @@ public final class SimulatedProcesses {
     private final SimulatedLog log;
     private final Map<String, Server> running = new HashMap<>();
     private final Map<String, Data> lastData = new HashMap<>();
+    private final Set<String> unplanned = new HashSet<>();
     private final List<Write> writes = new ArrayList<>();
 
     /** The records of a data folder whose last write is this line. */
@@ -60,18 +62,35 @@ public final class SimulatedProcesses {
     /** Accepts the present processes without a restart in the cluster. */
     void adopt() throws IOException {
         for (Machine machine : cluster.machines) {
-            Server server = setup.server(machine.address).orElseThrow();
-            running.put(machine.address, server);
-            if (scenario.has(Option.NO_CLAIMS)
-                    && lastData.containsKey(machine.address)
-                    && server.data().read(RECORDS).isEmpty()) {
-                // a new pod gets its data from the leader
-                server.data().write(RECORDS, lastData.get(machine.address).read(RECORDS));
-            }
-            lastData.put(machine.address, server.data());
-            log.requireWrites(machine, server);
-            requireLastWrite(machine, server, write -> write.release().equals(server.release()));
+            adopt(machine);
         }
+    }
+
+    void adopt(Machine machine) throws IOException {
+        Server server = setup.server(machine.address).orElseThrow();
+        running.put(machine.address, server);
+        receiveFromLeader(machine, server);
+        log.requireWrites(machine, server);
+        requireLastWrite(machine, server, write -> write.release().equals(server.release()));
+    }
+
+    /** Without claims, a new pod starts empty, and gets the writes from its peers. */
+    private void receiveFromLeader(Machine machine, Server server) throws IOException {
+        Data earlier = lastData.put(machine.address, server.data());
+        if (scenario.has(Option.NO_CLAIMS)
+                && earlier != null
+                && server.data().read(RECORDS).isEmpty()) {
+            String own = server.release().equals(scenario.to()) ? "set-aside\n" : "";
+            server.data().write(RECORDS, returnRecords(earlier.read(RECORDS), own));
+        }
+    }
+
+    /** Follows a stop that the driver has not made. Of the next start, only the data is judged. */
+    public void followUnplannedStop(String address) throws IOException {
+        int known = cluster.violations.size();
+        follow();
+        cluster.violations.subList(known, cluster.violations.size()).clear();
+        unplanned.add(address);
     }
 
     /** Stops and starts the simulated servers whose processes have changed. */
@@ -154,6 +173,9 @@ public final class SimulatedProcesses {
     }
 
     private void start(Machine machine, Server server) throws IOException {
+        if (scenario.way() == Way.ROLLING) {
+            receiveFromLeader(machine, server);
+        }
         List<String> lines = server.data().read(RECORDS).lines().toList();
         machine.records =
                 lines.stream()
@@ -253,7 +275,11 @@ public final class SimulatedProcesses {
             requireLastWrite(machine, server, write -> true);
         }
         cluster.swaps.hangingRelease = hanging;
+        int known = cluster.violations.size();
         cluster.swaps.start(machine, server.release());
+        if (unplanned.remove(machine.address)) {
+            cluster.violations.subList(known, cluster.violations.size()).clear();
+        }
     }
 
     /**

@@ -334,6 +334,22 @@ final class KubernetesSetup extends ContainerSetup {
         }
     }
 
+    /** Kills all servers, whose Java then refuses to start. Their pods stay. */
+    void crashServers() throws IOException {
+        // long enough for some writes that only the pods have
+        new Recorder().idle(Duration.ofSeconds(10));
+        note("crashing all servers");
+        node.shell(
+                """
+                secret=$(kubectl get pod nacos-0 -o 'jsonpath={.spec.containers[0].envFrom[-1:].secretRef.name}')
+                kubectl patch secret "$secret" -p '{"stringData":{"JAVA_TOOL_OPTIONS":"-Xunknown"}}'
+                for id in $(kubectl get pod nacos-0 nacos-1 nacos-2 -o 'jsonpath={..containerStatuses[0].containerID}'); do
+                    ctr -n k8s.io tasks kill -s KILL "${id##*/}"
+                done
+                kubectl wait pod nacos-0 nacos-1 nacos-2 --timeout=3m '--for=jsonpath={.status.containerStatuses[0].restartCount}=2'
+                """);
+    }
+
     /** The quota has room for the server, the driver and its probe, but not for the trial. */
     private void refuseALostImageAndATightQuota() throws IOException {
         String before = node.shell(PODS + " -l app=nacos");

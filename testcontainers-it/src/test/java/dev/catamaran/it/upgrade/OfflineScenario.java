@@ -80,9 +80,18 @@ final class OfflineScenario {
     private void rollBack(String group) throws IOException {
         long from = System.currentTimeMillis();
         whilePublishing(
-                group, () -> run.driver.expect(0, "upgrade", "rollback", DriverCli.FILE, "--yes"));
+                group,
+                () -> {
+                    if (row.has("crashed")) {
+                        ((KubernetesSetup) run).crashServers();
+                    }
+                    run.driver.expect(0, "upgrade", "rollback", DriverCli.FILE, "--yes");
+                });
         run.assertRelease(row.from());
-        run.judge("the rollback", Judge.Period.SINGLE, from);
+        run.judge(
+                "the rollback",
+                row.has("crashed") ? Judge.Period.OUTAGE : Judge.Period.SINGLE,
+                from);
         noteOutage("the rollback", from);
         assertKept("the rollback");
     }

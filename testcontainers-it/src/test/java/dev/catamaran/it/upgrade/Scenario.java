@@ -40,7 +40,7 @@ public record Scenario(
                     case "docker" -> "final-files|example=hosts";
                     case "compose" -> "final-files|handover|example=cluster-(hostname|embedded)";
                     case "kubernetes" ->
-                            "final-files|handover|argo|faults|cluster-ip|hostile|ordered|no-claims|storage=derby|example=(quick-start|deployment|actuator|operator)";
+                            "final-files|handover|argo|faults|cluster-ip|hostile|ordered|no-claims|deleted-pods|crashed|storage=derby|example=(quick-start|deployment|actuator|operator)";
                     case "commands" -> "";
                     default -> throw new IllegalArgumentException(id + ": unknown set-up " + setup);
                 };

@@ -82,7 +82,7 @@ class ScenarioIT {
         if (!row.from().startsWith("1.")) {
             run.addGrpcApplications();
         }
-        if (row.isRolling()) {
+        if (row.isRolling() && !row.has(DeletedPods.OPTION)) {
             run.addEdits();
         }
         run.probe("before");
@@ -104,6 +104,9 @@ class ScenarioIT {
     private static void upgradeCluster(ClusterRun run, Scenario row) throws IOException {
         if (row.pausedBy().isPresent()) {
             run.pauseReleasedJob("catamaran-1");
+        }
+        if (row.has(DeletedPods.OPTION)) {
+            new DeletedPods((KubernetesSetup) run).play();
         }
         if (row.direction().equals("undo")) {
             run.undo();
@@ -130,7 +133,8 @@ class ScenarioIT {
             throws IOException {
         long from = System.currentTimeMillis();
         // a released driver's job is rolled back exactly as that driver left it
-        if (run.row.pausedBy().isEmpty() || !step.equals("catamaran-1")) {
+        if ((run.row.pausedBy().isEmpty() || !step.equals("catamaran-1"))
+                && !run.row.has(DeletedPods.OPTION)) {
             run.driver.expect(
                     0, run.accepting("upgrade", FILE, "--until", step).toArray(String[]::new));
         }

@@ -179,6 +179,7 @@ public final class Driver {
                         "a new run resumed the job; between runs the cluster is not watched");
             }
             job.share();
+            job.resumeRoll();
             takeLock();
             holds.release(context, Hold.Occasion.RESUME);
             Optional<String> undoing = job.mark(Mark.UNDOING);

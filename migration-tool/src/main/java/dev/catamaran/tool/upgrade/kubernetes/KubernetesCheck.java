@@ -174,7 +174,8 @@ final class KubernetesCheck {
         ObjectNames names = new ObjectNames(target.workload());
         // without the budget, the template is what an earlier upgrade has left
         boolean begun = file.hasMembers() || api.has(Kind.DISRUPTION_BUDGET, names.upgrade());
-        if (begun && !PodTemplates.digest(live.at("/spec/template")).isEmpty()) {
+        JsonNode template = live.at("/spec/template");
+        if (begun && (!PodTemplates.digest(template).isEmpty() || ReleaseGuard.isIn(template))) {
             return workspace.statefulSet();
         }
         // a rollback leaves OnDelete, and pods that are not of the current revision
@@ -261,7 +262,7 @@ final class KubernetesCheck {
             add("", "settings-differ", evidence, remedy);
         }
         try {
-            set.tryTemplate(templates.interim(first, file.hasMembers()).template());
+            set.tryTemplate(templates.interim(first, file.way()).template());
             set.tryTemplate(templates.nacos2(first).template());
         } catch (IOException e) {
             findings.add(

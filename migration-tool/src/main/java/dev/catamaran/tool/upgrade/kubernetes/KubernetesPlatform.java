@@ -39,6 +39,7 @@ import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -180,6 +181,14 @@ public final class KubernetesPlatform implements ServerControl {
         return file.way() == Way.OFFLINE;
     }
 
+    private boolean isRolling() {
+        return file.way() == Way.ROLLING;
+    }
+
+    private PodRoll roll(Request request) throws IOException, InterruptedException {
+        return new PodRoll(swap(), request);
+    }
+
     private AllPods allPods() throws IOException, InterruptedException {
         return new AllPods(swap(), context, threads);
     }
@@ -305,6 +314,9 @@ public final class KubernetesPlatform implements ServerControl {
         } else {
             parts().data().backUp(pod(request));
         }
+        if (isRolling()) {
+            roll(request).prepare();
+        }
     }
 
     @Override
@@ -315,6 +327,8 @@ public final class KubernetesPlatform implements ServerControl {
             case OLD, NEW -> {
                 if (isOffline()) {
                     allPods().stop(request, server);
+                } else if (isRolling()) {
+                    roll(request).stop(server);
                 } else {
                     swap().stop(request, server);
                 }
@@ -334,6 +348,8 @@ public final class KubernetesPlatform implements ServerControl {
             case OLD, NEW -> {
                 if (isOffline()) {
                     allPods().start(request, server);
+                } else if (isRolling()) {
+                    roll(request).start(server);
                 } else {
                     swap().start(request, server);
                 }
@@ -357,6 +373,13 @@ public final class KubernetesPlatform implements ServerControl {
         String script =
                 "unset JAVA_TOOL_OPTIONS _JAVA_OPTIONS && catamaran "
                         + Bash.line(change.verb(HOME, options));
+        if (isRolling()) {
+            roll(request)
+                    .changeData(
+                            change == DataChange.SET_ASIDE ? ServerRole.NEW : ServerRole.OLD,
+                            script);
+            return;
+        }
         if (request.command().isOfSwap()) {
             swap().onClaim(pod, script, input);
             return;
@@ -511,13 +534,31 @@ public final class KubernetesPlatform implements ServerControl {
     @Override
     public boolean isStopped(String address) throws InterruptedException {
         try {
-            return file.addresses().contains(address)
-                    && (isOffline()
-                            ? allPods().isIdle(Kubernetes.pod(address))
-                            : parts().pods().isStopped(Kubernetes.pod(address)));
+            if (!file.addresses().contains(address)) {
+                return false;
+            }
+            String pod = Kubernetes.pod(address);
+            return switch (file.way()) {
+                case OFFLINE -> allPods().isIdle(pod);
+                case ROLLING -> PodRoll.isHeld(parts().set(), pod);
+                case STAGED, SINGLE -> parts().pods().isStopped(pod);
+            };
         } catch (IOException unknown) {
             return false;
         }
+    }
+
+    @Override
+    public List<String> rollOrder() {
+        List<String> pods = new ObjectNames(target.workload()).pods(file.nodes().size());
+        return file.addresses().stream()
+                .sorted(Comparator.comparing(address -> -pods.indexOf(Kubernetes.pod(address))))
+                .toList();
+    }
+
+    @Override
+    public void resumeRoll(Request request) throws IOException, InterruptedException {
+        roll(request).resume();
     }
 
     /** A new pod must be scheduled, and older clusters cache its name for 30 s. */

@@ -248,7 +248,7 @@ final class NextPodsCheck {
             throws IOException, InterruptedException {
         PodTemplates templates = templates();
         boolean hasMembers = context.file().hasMembers();
-        JsonNode interim = admitted(templates.interim(settings, hasMembers));
+        JsonNode interim = admitted(templates.interim(settings, context.file().way()));
         JsonNode helper =
                 admitted(templates.helper(templates.names().trial(), settings.trial(), settings));
         PodTemplates.WithSecret last = templates.nacos2(settings);

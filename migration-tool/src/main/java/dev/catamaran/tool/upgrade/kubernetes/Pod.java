@@ -11,6 +11,8 @@ import tools.jackson.databind.JsonNode;
 /** A pod, as the API server shows it. */
 record Pod(JsonNode json) {
 
+    static final String REVISION = "/metadata/labels/controller-revision-hash";
+
     String name() {
         return Json.name(json);
     }

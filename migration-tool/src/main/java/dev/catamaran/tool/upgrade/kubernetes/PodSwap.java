@@ -13,9 +13,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Swaps the Nacos release of one pod, by changing the template and deleting that pod. Where a claim
- * keeps the data, an idle pod comes in between, in which the data is copied. Without one, the next
- * server starts empty and takes the records from the leader. Every command can be repeated.
+ * Swaps the Nacos release of a single server, by changing the template and deleting its pod. An
+ * idle pod comes in between, in which the data is copied. Every command can be repeated. {@link
+ * PodRoll} and {@link AllPods} do the same for clusters, with the templates of this class.
  */
 record PodSwap(
         WorkloadControl set,
@@ -52,8 +52,7 @@ record PodSwap(
 
     void stop(Request request, ServerRole server) throws IOException, InterruptedException {
         set.prepare();
-        // it would take a pod that is being replaced off the member list
-        pods.signalPeerFinders("STOP");
+
         WithSecret next = server == ServerRole.OLD ? template(request.to()) : earlier(request);
         String pod = Kubernetes.pod(request.address());
         if (keepsData()
@@ -61,27 +60,13 @@ record PodSwap(
                 && data.losesData(pod)) {
             data.stopAndSaveChanges(pod, set.waiter().ticker(), log);
         }
-        Pod old = set.waiter().forPod(pod, one -> !one.isDeleted());
-        if (request.involvesNacos3()
-                && !next.made(old)
-                && !templates().idle().made(old)
-                && !former.retire(old)) {
-            OperatorWorkload.protectRaftData(set.api(), old, templates().workload());
-            new InPlaceStop(set.api(), set.waiter(), templates().addresses().size(), log)
-                    .stop(old, container());
-        }
         replace(pod, keepsData() ? templates().idle() : next);
     }
 
     void start(Request request, ServerRole server) throws IOException, InterruptedException {
         String pod = Kubernetes.pod(request.address());
-        WithSecret later = template(request.to());
-        replace(pod, server == ServerRole.NEW ? later : earlier(request));
-        former.forwardTo(set.waiter().untilStarted(pod));
-        if (pods.all().stream().anyMatch(one -> releaseOf(one).equals(Optional.of(request.to())))) {
-            // a deleted pod of the later release must return as such, to read its data
-            set.use(later);
-        }
+        replace(pod, server == ServerRole.NEW ? template(request.to()) : earlier(request));
+        set.waiter().untilStarted(pod);
     }
 
     void onClaim(String pod, String script, Optional<Path> input)
@@ -102,7 +87,7 @@ record PodSwap(
             throws IOException, InterruptedException {
         while (true) {
             Pod pod = set.waiter().forPod(name, one -> !one.isDeleted());
-            if (template.made(pod) && !InPlaceStop.hasStopped(pod, container())) {
+            if (template.made(pod)) {
                 return;
             }
             OperatorWorkload.protectRaftData(set.api(), pod, templates().workload());
@@ -116,7 +101,7 @@ record PodSwap(
                                         : "it has not been deleted";
                 set.waiter().until("the Deployment to end its pod", ended);
             }
-            former.retire(pod);
+
             set.api().delete(pod, templates().idle().made(pod) ? 1 : PodRestart.STOP_SECONDS);
         }
     }

@@ -11,6 +11,7 @@ import dev.catamaran.tool.upgrade.container.ContainerSettings;
 import dev.catamaran.tool.upgrade.container.HealthCommand;
 import dev.catamaran.tool.upgrade.container.MountPoints;
 import dev.catamaran.tool.upgrade.file.Kubernetes;
+import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.platform.Resources;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
@@ -170,8 +171,12 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
     }
 
     /** For dry runs: the template that comes between the operator's and the target's. */
-    WithSecret interim(ContainerSettings settings, boolean hasMembers) {
-        return hasMembers ? transitional(Map.of("any", settings), "any") : idle();
+    WithSecret interim(ContainerSettings settings, Way way) {
+        return switch (way) {
+            case STAGED -> transitional(Map.of("any", settings), "any");
+            case ROLLING -> ReleaseGuard.addTo(nacos2(settings), "any", this);
+            case SINGLE, OFFLINE -> idle();
+        };
     }
 
     /** The template that stays. */

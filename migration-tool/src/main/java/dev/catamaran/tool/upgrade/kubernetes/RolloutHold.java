@@ -60,14 +60,7 @@ record RolloutHold(ApiClient api, Waiter waiter, Workload workload) {
         } else if (Json.text(workload.strategy(), "/type").equals("RollingUpdate")) {
             // a pod below the partition returns with the current revision, which was the old
             // release's
-            waiter.until(
-                    "the StatefulSet to count its pods as updated",
-                    () -> {
-                        JsonNode status = api.get(workload.kind(), workload.name()).path("status");
-                        return status.path("currentRevision").equals(status.path("updateRevision"))
-                                ? ""
-                                : "some pod is not Ready";
-                    });
+            waiter.untilRolledOut(workload);
             ObjectNode held = (ObjectNode) workload.strategy().deepCopy();
             held.withObject("/rollingUpdate").put("partition", workload.replicas());
             changes.add(add("/spec/updateStrategy", held));

@@ -48,6 +48,19 @@ record Waiter(ObjectReader objects, Duration limit, Ticker ticker) {
                                 : "it has not seen the new template");
     }
 
+    /** Waits until the revision of a StatefulSet's template has become its current one. */
+    void untilRolledOut(Workload set) throws IOException, InterruptedException {
+        until(
+                "the StatefulSet to count its pods as updated",
+                () -> {
+                    Workload now =
+                            new Workload(objects.get(set.kind(), set.name()), set.container());
+                    return now.currentRevision().equals(now.updateRevision())
+                            ? ""
+                            : "some pod is not Ready";
+                });
+    }
+
     /** Waits for a pod of this name that is as wanted, and gives up at once if it is stuck. */
     Pod forPod(String name, Predicate<Pod> wanted) throws IOException, InterruptedException {
         return forPod(name, wanted, Pod::isStuck);

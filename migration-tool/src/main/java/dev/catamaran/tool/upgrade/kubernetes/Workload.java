@@ -246,14 +246,26 @@ record Workload(JsonNode json, String container) {
 
     /** Whether a pod was made from an earlier template. The status must be current. */
     boolean hasOutdatedPods() {
-        return json.at("/status/updatedReplicas").asInt(0) < replicas();
+        return updatedReplicas() < replicas();
+    }
+
+    int updatedReplicas() {
+        return json.at("/status/updatedReplicas").asInt(0);
+    }
+
+    /** The revision of a StatefulSet's template. */
+    String updateRevision() {
+        return Json.text(json, "/status/updateRevision");
+    }
+
+    /** The revision from which a StatefulSet makes the pods below its partition. */
+    String currentRevision() {
+        return Json.text(json, "/status/currentRevision");
     }
 
     /** Whether a StatefulSet has made this pod from its present template. */
     boolean isOfTemplate(Pod pod) {
-        return pod.json()
-                .at("/metadata/labels/controller-revision-hash")
-                .equals(json.at("/status/updateRevision"));
+        return pod.json().at(Pod.REVISION).equals(json.at("/status/updateRevision"));
     }
 
     /** Whether the next pod would find this pod's data, as far as that outlives a pod. */

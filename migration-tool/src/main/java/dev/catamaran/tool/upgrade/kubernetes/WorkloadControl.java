@@ -14,8 +14,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Changes the StatefulSet or Deployment and the objects around it. A StatefulSet's strategy is
- * OnDelete meanwhile, so a new template restarts nothing. A Deployment's is Recreate, so a new
- * template replaces its pod. Every change can be repeated.
+ * OnDelete meanwhile, or a {@link RollPartition}, so a new template restarts nothing. A
+ * Deployment's is Recreate, so a new template replaces its pod. Every change can be repeated.
  */
 record WorkloadControl(ApiClient api, Waiter waiter, PodTemplates templates) {
 
@@ -80,15 +80,26 @@ record WorkloadControl(ApiClient api, Waiter waiter, PodTemplates templates) {
 
     /** The same, also if the template in use has the same digest. */
     void useVariant(PodTemplates.WithSecret next) throws IOException, InterruptedException {
+        useVariant(next, interimStrategy());
+    }
+
+    void useVariant(PodTemplates.WithSecret next, JsonNode strategy)
+            throws IOException, InterruptedException {
         api.apply(Kind.SECRET, next.secretObject());
-        if (api.find(Kind.CONFIG_MAP, names().servers()).isEmpty()) {
-            ObjectNode choices = Kind.CONFIG_MAP.named(names().servers());
-            for (String pod : names().pods(workload().replicas())) {
-                choices.withObject("/data").put(pod, ChosenServer.NACOS1.key());
-            }
-            api.apply(Kind.CONFIG_MAP, choices);
-        }
-        setAndAwait(interim(next.template()));
+        createChoices();
+        await(set(interim(next.template()), strategy, false));
+    }
+
+    void useStrategy(JsonNode strategy) throws IOException, InterruptedException {
+        await(
+                api.change(
+                        workload().kind(),
+                        workload().name(),
+                        add("/spec/" + workload().strategyKey(), strategy)));
+    }
+
+    List<String> podNames() {
+        return names().pods(workload().replicas());
     }
 
     private JsonNode interim(JsonNode template) throws IOException, InterruptedException {
@@ -100,10 +111,8 @@ record WorkloadControl(ApiClient api, Waiter waiter, PodTemplates templates) {
         return InterimTemplate.of(template, workload().container(), nodes);
     }
 
-    private void setAndAwait(JsonNode template) throws IOException, InterruptedException {
-        long generation =
-                set(template, interimStrategy(), false).at("/metadata/generation").asLong();
-        waiter.untilObserved(workload(), generation);
+    private void await(JsonNode changed) throws IOException, InterruptedException {
+        waiter.untilObserved(workload(), changed.at("/metadata/generation").asLong());
     }
 
     /** Asks the API server whether it would take a template. */
@@ -123,9 +132,33 @@ record WorkloadControl(ApiClient api, Waiter waiter, PodTemplates templates) {
         return api.patch(workload().kind(), workload().name(), patch, dryRun);
     }
 
+    /** Creates the ConfigMap that says what each new pod will run, unless it exists. */
+    void createChoices() throws IOException, InterruptedException {
+        if (api.find(Kind.CONFIG_MAP, names().servers()).isEmpty()) {
+            ObjectNode choices = Kind.CONFIG_MAP.named(names().servers());
+            podNames()
+                    .forEach(
+                            pod -> choices.withObject("/data").put(pod, ChosenServer.NACOS1.key()));
+            api.apply(Kind.CONFIG_MAP, choices);
+        }
+    }
+
+    /** The entries of that ConfigMap; none if it does not exist. */
+    JsonNode choices() throws IOException, InterruptedException {
+        return api.find(Kind.CONFIG_MAP, names().servers()).orElse(Json.object()).path("data");
+    }
+
+    String choice(String key) throws IOException, InterruptedException {
+        return choices().path(key).asString("");
+    }
+
     /** Says what a new pod of this name will run. */
     void choose(String pod, ChosenServer server) throws IOException, InterruptedException {
-        api.change(Kind.CONFIG_MAP, names().servers(), add("/data/" + pod, server.key()));
+        choose(pod, server.key());
+    }
+
+    void choose(String key, String value) throws IOException, InterruptedException {
+        api.change(Kind.CONFIG_MAP, names().servers(), add("/data/" + key, value));
     }
 
     /**
@@ -155,7 +188,7 @@ record WorkloadControl(ApiClient api, Waiter waiter, PodTemplates templates) {
                     unfilled ? declared.path(workload().strategyKey()) : workload().strategy();
             boolean isDeployment = workload().kind() == Kind.DEPLOYMENT;
             if (current && !isDeployment) {
-                setAndAwait(next);
+                await(set(next, interimStrategy(), false));
                 markAsCurrent(pods);
             }
             set(isDeployment ? live : next, current ? strategy : interimStrategy(), false);
@@ -178,18 +211,19 @@ record WorkloadControl(ApiClient api, Waiter waiter, PodTemplates templates) {
     }
 
     /**
-     * Labels the pods of an {@link InterimTemplate} with the StatefulSet's current revision. They
-     * differ from it only in where they get their images, which is no reason for a rolling update.
+     * Labels the pods with the StatefulSet's newest revision. They differ from it only in what the
+     * driver adds during a job, which is no reason for a rolling update.
      */
     private void markAsCurrent(List<Pod> pods) throws IOException, InterruptedException {
-        String revision = Json.text(live(), "/status/updateRevision");
+        String revision = api.workload(templates.target()).updateRevision();
         for (Pod pod : pods) {
-            if (InterimTemplate.isInterim(pod.json())) {
-                api.change(
-                        Kind.POD,
-                        pod.name(),
-                        add("/metadata/labels/controller-revision-hash", revision));
-            }
+            label(pod, revision);
+        }
+    }
+
+    void label(Pod pod, String revision) throws IOException, InterruptedException {
+        if (!Json.text(pod.json(), Pod.REVISION).equals(revision)) {
+            api.change(Kind.POD, pod.name(), add(Pod.REVISION, revision));
         }
     }
 }

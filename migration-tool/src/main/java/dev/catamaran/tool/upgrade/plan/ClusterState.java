@@ -59,9 +59,15 @@ public record ClusterState(List<NodeState> nodes) {
 
     /** The same among the nodes that meet a condition. */
     public Optional<String> nextToReplace(Predicate<NodeState> condition) {
+        return nextToReplace(condition, List.of());
+    }
+
+    /** The same where the platform has an order of its own, which counts more than the leaders. */
+    public Optional<String> nextToReplace(Predicate<NodeState> condition, List<String> order) {
         return where(condition).stream()
                 .min(
                         Comparator.comparing((String one) -> node(one).problems().isEmpty())
+                                .thenComparingInt(order::indexOf)
                                 .thenComparingLong(this::leaderships));
     }
 

@@ -59,7 +59,7 @@ public record Step(Kind kind, int number, String from, String to) {
         DOUBLE_WRITE(
                 "compare the 1.x and the 2.x store, and close the double write; you cannot return"
                         + " to the 1.x store after this"),
-        ROLL("replace a server of %1$s with %2$s, the leader last"),
+        ROLL("replace a server of %1$s with %2$s"),
         LAST_ROLL(
                 "replace the last server of %1$s with %2$s; you cannot roll back to %1$s after"
                         + " this"),
@@ -294,5 +294,10 @@ public record Step(Kind kind, int number, String from, String to) {
                     VERIFY_SECURITY ->
                     List.of();
         };
+    }
+
+    /** Whether it replaces one server of a roll, in either direction. */
+    public boolean isOfRoll() {
+        return kind == Kind.ROLL || kind == Kind.LAST_ROLL || kind == Kind.ROLL_BACK;
     }
 }

@@ -170,14 +170,20 @@ public final class SwapPlanner {
      */
     public static List<Step> rollback(
             ClusterState cluster, Step current, Optional<String> replacing) {
-        if (!current.swapsForward()
-                || cluster.where(node -> node.runsBefore(current.to())).isEmpty()) {
+        // until the last step has chosen its node, a silent server may be the last earlier one
+        boolean mayBeSilent = current.kind() == Kind.ROLL || replacing.isEmpty();
+        Predicate<NodeState> mayBeEarlier =
+                node -> node.runsBefore(current.to()) || (mayBeSilent && node.release().isEmpty());
+        if (!current.swapsForward() || cluster.where(mayBeEarlier).isEmpty()) {
             return List.of();
         }
         Predicate<NodeState> isBetween =
                 node -> node.release().isEmpty() && replacing.equals(Optional.of(node.address()));
         int moved = cluster.where(isBetween.or(node -> node.runsAtLeast(current.to()))).size();
-        return IntStream.rangeClosed(1, moved)
+        // a server that is just restarting may be of the later release, and a spare step does
+        // nothing
+        int steps = moved == 0 ? 0 : cluster.where(node -> !node.runsBefore(current.to())).size();
+        return IntStream.rangeClosed(1, steps)
                 .mapToObj(number -> new Step(Kind.ROLL_BACK, number, current.from(), current.to()))
                 .toList();
     }

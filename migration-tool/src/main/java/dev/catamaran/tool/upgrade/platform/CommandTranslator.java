@@ -68,6 +68,17 @@ public final class CommandTranslator implements Platform {
         }
     }
 
+    @Override
+    public void resumeRoll(Step step) throws StepFailedException, InterruptedException {
+        String first = context.file().addresses().get(0);
+        try {
+            control.resumeRoll(new Request(CommandName.START_NEW, first, step.from(), step.to()));
+        } catch (IOException e) {
+            throw new StepFailedException.UndoWouldNotHelp(
+                    "the roll cannot be resumed: " + e.getMessage());
+        }
+    }
+
     private static StepFailedException failure(CommandName name, String address, IOException e) {
         return new StepFailedException(
                 "%s for %s failed: %s".formatted(name.key(), address, e.getMessage()));

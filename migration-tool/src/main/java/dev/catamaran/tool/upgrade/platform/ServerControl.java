@@ -74,6 +74,9 @@ public interface ServerControl extends PlatformInspector {
     void start(Request request, ServerRole server, String variable)
             throws IOException, StepFailedException, InterruptedException;
 
+    /** Brings back the servers that have waited for a driver since the last run of a roll. */
+    default void resumeRoll(Request request) throws IOException, InterruptedException {}
+
     /** Hands the servers back to the operator, after an upgrade or a rollback. */
     default void finish(Request request) throws IOException, InterruptedException {}
 

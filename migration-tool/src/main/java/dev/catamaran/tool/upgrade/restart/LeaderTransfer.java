@@ -72,15 +72,22 @@ record LeaderTransfer(Restart restart, Map<String, String> successors) {
     static final Action HAND_OVER =
             Action.whileServing("hand-over", LeaderTransfer::handOver).reading(Mark.ISOLATED);
 
-    /** Among the servers of the earliest release, chooses the one with the most gRPC clients. */
+    /**
+     * Among the servers of the earliest release, chooses the one that a roll replaces last, or else
+     * the one with the most gRPC clients.
+     */
     static LeaderTransfer plan(Restart restart, ClusterState cluster) {
         Map<String, String> successors = new TreeMap<>();
+        List<String> order =
+                restart.step().swapsForward() ? restart.job().inspector().rollOrder() : List.of();
         Optional<String> release =
                 cluster.nextLeaderAfter(restart.node())
                         .map(oldest -> cluster.node(oldest).version());
         cluster.oldestFirstBesides(restart.node()).stream()
                 .filter(peer -> release.equals(Optional.of(cluster.node(peer).version())))
-                .max(Comparator.comparingInt(peer -> connectionCount(restart, peer)))
+                .max(
+                        Comparator.<String>comparingInt(order::indexOf)
+                                .thenComparingInt(peer -> connectionCount(restart, peer)))
                 .ifPresent(
                         next ->
                                 cluster.groupsLedBy(restart.node()).stream()

@@ -22,6 +22,7 @@ import dev.catamaran.tool.upgrade.watch.Expectation;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -179,11 +180,16 @@ public final class RestartStep {
                 purpose() == Purpose.RESTART
                         ? one -> !done.contains(one.address())
                         : leaving().runs();
+        List<String> order =
+                new ArrayList<>(job.step().isOfRoll() ? job.inspector().rollOrder() : List.of());
+        if (purpose() == Purpose.ROLLBACK) {
+            Collections.reverse(order);
+        }
         ClusterState cluster =
                 observer.awaitState(
                         "every node to be ready",
-                        now -> obstacles(now, now.nextToReplace(due).orElse("")));
-        Optional<String> node = cluster.nextToReplace(due);
+                        now -> obstacles(now, now.nextToReplace(due, order).orElse("")));
+        Optional<String> node = cluster.nextToReplace(due, order);
         if (node.isEmpty() || purpose() != Purpose.ROLLBACK) {
             gate.takeBaseline();
         }

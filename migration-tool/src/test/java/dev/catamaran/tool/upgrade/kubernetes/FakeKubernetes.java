@@ -61,6 +61,12 @@ final class FakeKubernetes extends ApiClient {
 
     Runnable onTemplateChange = () -> {};
 
+    /** Runs after each change of an object or in a pod. */
+    Runnable afterChange = () -> {};
+
+    /** Whether the current revision follows the pods also under OnDelete. */
+    boolean endsRolloutsOnDelete;
+
     /** What {@code filter.sh} prints for these actions in place of its program. */
     Set<String> filterAnswersNone = Set.of();
 
@@ -105,22 +111,22 @@ final class FakeKubernetes extends ApiClient {
             onTemplateChange.run();
         }
         ObjectNode status = workload.withObject("/status").put("updateRevision", revision);
-        int partition = workload.at("/spec/updateStrategy/rollingUpdate/partition").asInt(0);
-        boolean isHeld = workload.at("/spec/paused").asBoolean(false) || partition > 0;
+        boolean isPaused = workload.at("/spec/paused").asBoolean(false);
         boolean mayCreate = canSchedule;
         for (String address : addresses) {
             String name = Kubernetes.pod(address);
             if (pods.containsKey(name)
-                    && !isHeld
+                    && !isPaused
                     && !strategy.equals("OnDelete")
+                    && nextRevision(address).equals(revision)
                     && !Json.text(pods.get(name).json, REVISION).equals(revision)) {
                 assertThat(strategy)
-                        .as("the strategy by which a pod is replaced")
+                        .as("the strategy by which %s is replaced", name)
                         .isEqualTo("Recreate");
                 removePod(name);
             }
             if (!pods.containsKey(name) && mayCreate) {
-                String of = isHeld ? Json.text(status, "/currentRevision") : revision;
+                String of = nextRevision(address);
                 ObjectNode pod =
                         start(
                                 name,
@@ -137,15 +143,39 @@ final class FakeKubernetes extends ApiClient {
                         .filter(pod -> Json.text(pod.json, REVISION).equals(revision))
                         .count();
         status.put("updatedReplicas", updated);
-        if (updated == addresses.size() && !strategy.equals("OnDelete")) {
+        if (updated == addresses.size() && (endsRolloutsOnDelete || !strategy.equals("OnDelete"))) {
             status.put("currentRevision", revision);
         }
+
         JsonNode companion = objects.get("statefulsets/nacos-companion");
         if (companion == null) {
             removePod("nacos-companion-0");
         } else if (!pods.containsKey("nacos-companion-0")) {
             start("nacos-companion-0", "nacos-companion-0", companion.at("/spec/template"));
         }
+    }
+
+    /** The revision from which the controller would make this pod now. */
+    private String nextRevision(String address) {
+        boolean isHeld =
+                workload.at("/spec/paused").asBoolean(false)
+                        || addresses.indexOf(address)
+                                < workload.at("/spec/updateStrategy/rollingUpdate/partition")
+                                        .asInt(0);
+        return Json.text(workload, isHeld ? "/status/currentRevision" : "/status/updateRevision");
+    }
+
+    /** The release that would start if this pod were deleted now; empty if none would. */
+    Optional<String> releaseAfterDeletion(String address) {
+        ObjectNode pod = (ObjectNode) revisions.get(nextRevision(address)).deepCopy();
+        pod.withObject("/metadata").put("name", Kubernetes.pod(address));
+        return new FakePod(pod, new FakeVolume(), choices(), images)
+                .server()
+                .map(Setup.Server::release);
+    }
+
+    private JsonNode choices() {
+        return objects.getOrDefault("configmaps/nacos-upgrade-servers", Json.object()).path("data");
     }
 
     private boolean isOrdered() {
@@ -169,12 +199,8 @@ final class FakeKubernetes extends ApiClient {
         pod.withObject("/metadata").put("name", name).put("uid", "uid" + ++created);
         pod.withObject("/spec").put("nodeName", "worker");
         pod.withObject("/status").put("podIP", "127.0.0.1");
-        String choice =
-                objects.getOrDefault("configmaps/nacos-upgrade-servers", Json.object())
-                        .path("data")
-                        .path(name)
-                        .asString("none");
-        FakePod started = new FakePod(pod, dataOf(key, pod), choice, images);
+
+        FakePod started = new FakePod(pod, dataOf(key, pod), choices(), images);
 
         if (isPlaced && QuotaRoom.use(pod, "cpu") > freeCpu) {
             pod.putObject("status")
@@ -225,7 +251,8 @@ final class FakeKubernetes extends ApiClient {
         List<String> needed = new ArrayList<>();
         pod.findValues("secretRef")
                 .forEach(one -> needed.add("secrets/" + Json.text(one, "/name")));
-        pod.findValues("configMap")
+        pod.findValues("configMap").stream()
+                .filter(one -> !one.path("optional").asBoolean(false))
                 .forEach(one -> needed.add("configmaps/" + Json.text(one, "/name")));
         pod.findValuesAsString("secretName").forEach(name -> needed.add("secrets/" + name));
         pod.findValuesAsString("claimName")
@@ -421,6 +448,7 @@ final class FakeKubernetes extends ApiClient {
             removePod(podKey(Json.name(object)));
         }
         reconcile();
+        afterChange.run();
         return Optional.of(object);
     }
 
@@ -484,5 +512,6 @@ final class FakeKubernetes extends ApiClient {
                                                 .orElseThrow(
                                                         () -> new IOException(name + " not found"))
                                                 .exec(container, script, given)));
+        afterChange.run();
     }
 }

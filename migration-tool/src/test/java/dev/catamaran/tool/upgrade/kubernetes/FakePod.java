@@ -43,18 +43,24 @@ final class FakePod {
     private int starts;
     private String formerAddresses = "";
 
-    FakePod(ObjectNode json, FakeVolume data, String choice, FakeImages images) {
+    FakePod(ObjectNode json, FakeVolume data, JsonNode choices, FakeImages images) {
         this.json = json;
         this.data = data;
-        this.choice = choice;
+        this.choice = choices.path(Json.name(json)).asString("none");
         this.images = images;
         awaiting =
                 Json.list(json, "/spec/initContainers").stream()
-                        .filter(one -> one.path("command").toString().contains("until "))
+                        .filter(one -> waits(one, choices.path(Json.name(json) + ".release")))
                         .map(one -> Json.text(one, "/name"))
                         .findFirst()
                         .orElse("");
         showStatus();
+    }
+
+    private static boolean waits(JsonNode init, JsonNode release) {
+        return Json.text(init, "/command/3").equals("await-release")
+                ? !release.isMissingNode() && !release.equals(init.at("/command/4"))
+                : Json.text(init, "/command/2").startsWith("until ");
     }
 
     private void showStatus() {

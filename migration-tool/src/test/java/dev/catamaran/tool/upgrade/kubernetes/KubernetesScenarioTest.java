@@ -126,7 +126,7 @@ class KubernetesScenarioTest extends ScenarioContract {
     @Test
     void aResumedRollbackGivesTheOtherPodsTheirTemplateBack() throws Exception {
         survivesKillAfter(
-                "start-old nacos-1.peers: DELETE pods/nacos-1 #1",
+                "stop-new nacos-1.peers: DELETE pods/nacos-1 #1",
                 Way.ROLLING,
                 Scenario.Direction.ROLLBACK,
                 false);
@@ -201,6 +201,11 @@ class KubernetesScenarioTest extends ScenarioContract {
                 },
                 Way.ROLLING,
                 Direction.FORWARD);
+    }
+
+    @Test
+    void aRollDoesNotDependOnWhenAStatefulSetEndsItsRollout() throws Exception {
+        passesWith(api -> api.endsRolloutsOnDelete = true, Way.ROLLING, Direction.UNDO);
     }
 
     private ObjectNode workload() {

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.catamaran.tool.live.HostNames;
 import dev.catamaran.tool.upgrade.Platform;
+import dev.catamaran.tool.upgrade.Scenario;
 import dev.catamaran.tool.upgrade.Scenario.Option;
 import dev.catamaran.tool.upgrade.ScenarioRun;
 import dev.catamaran.tool.upgrade.Setup;
+import dev.catamaran.tool.upgrade.SimulatedProcesses;
 import dev.catamaran.tool.upgrade.container.FakeImages;
 import dev.catamaran.tool.upgrade.container.FakePrograms;
 import dev.catamaran.tool.upgrade.container.FakeVolume;
@@ -16,15 +18,13 @@ import dev.catamaran.tool.upgrade.file.UpgradeFileReader;
 import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.platform.CommandTranslator;
 import dev.catamaran.tool.upgrade.platform.PlatformContext;
-import dev.catamaran.tool.upgrade.platform.ServerControl;
 import dev.catamaran.tool.upgrade.process.ProgramRunner;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,6 +46,10 @@ final class KubernetesSetup implements Setup {
 
     FakeKubernetes api;
     boolean handsOver;
+
+    /** How many pods of a roll may have to wait for the driver if they are deleted. */
+    int mayWait = 1;
+
     PlatformContext context;
     KubernetesPlatform control;
 
@@ -97,6 +101,10 @@ final class KubernetesSetup implements Setup {
                                     Fixtures.yaml(
                                             "{selector: {app: nacos}, ports: [{port: 8848}]}")));
         }
+        if (run.scenario().way() == Way.ROLLING
+                && run.scenario().direction() != Scenario.Direction.RESTART) {
+            api.afterChange = this::assertEveryPodWouldReturn;
+        }
         change.accept(api);
         return text;
     }
@@ -142,37 +150,45 @@ final class KubernetesSetup implements Setup {
         this.context = context;
         control = new KubernetesPlatform(context, new Workspace(run.folder()), api, 1);
         HostNames.askFirst(host -> Optional.of(InetAddress.getLoopbackAddress()));
-        return new CommandTranslator(
-                context,
-                (ServerControl)
-                        Proxy.newProxyInstance(
-                                getClass().getClassLoader(),
-                                new Class<?>[] {ServerControl.class},
-                                (proxy, method, arguments) -> {
-                                    if (method.getName().equals("probeDelay")) {
-                                        assertNoPodWouldBeDowngraded();
-                                    }
-                                    try {
-                                        return method.invoke(control, arguments);
-                                    } catch (InvocationTargetException e) {
-                                        throw e.getCause();
-                                    }
-                                }));
+        return new CommandTranslator(context, control);
     }
 
     /**
-     * Whenever a server is admitted: an evicted pod must return in a release that can read its
-     * data.
+     * At every moment of a roll, any pod could be deleted. It must not return with a release that
+     * its data does not fit, and only one may have to wait for the driver.
      */
-    private void assertNoPodWouldBeDowngraded() {
-        if (run.scenario().way() == Way.ROLLING
-                && api.pods.values().stream()
-                        .flatMap(pod -> pod.server().stream())
-                        .anyMatch(server -> server.release().equals(run.scenario().to()))) {
-            assertThat(api.objects.get("statefulsets/nacos").findValuesAsString("image"))
-                    .as("the template")
-                    .contains("nacos:" + run.scenario().to());
+    private void assertEveryPodWouldReturn() {
+        List<String> waiting = new ArrayList<>();
+        for (String address : context.file().addresses()) {
+            Optional<String> next = api.releaseAfterDeletion(address);
+            if (next.isEmpty()) {
+                waiting.add(address);
+            } else {
+                releaseOfData(address)
+                        .ifPresent(
+                                release ->
+                                        assertThat(next)
+                                                .as("the next pod of %s", address)
+                                                .contains(release));
+            }
         }
+        assertThat(waiting).as("the pods that would not return").hasSizeLessThanOrEqualTo(mayWait);
+    }
+
+    private Optional<String> releaseOfData(String address) {
+        FakePod pod = api.pods.get(Kubernetes.pod(address));
+        if (pod == null || run.scenario().has(Option.NO_CLAIMS)) {
+            return server(address).map(Server::release);
+        }
+        return Optional.of(
+                pod.data.read(SimulatedProcesses.RECORDS).contains("set-aside")
+                        ? run.scenario().to()
+                        : run.scenario().from());
+    }
+
+    @Override
+    public void deletePod(String address) {
+        api.evict(Kubernetes.pod(address));
     }
 
     @Override

@@ -86,6 +86,26 @@ class PodScriptsTest {
     }
 
     @Test
+    void aPodWaitsUntilItsReleaseIsChosen() throws Exception {
+        String guard =
+                Bash.script("kubernetes/await-release.sh", "2.5.5")
+                        .replace("/etc/catamaran-servers/$HOSTNAME", "pod")
+                        .replace("/tmp/", "");
+        assertThat(shell.text(guard)).as("without a job").isEmpty();
+        assertThat(shell.text("printf 2.5.5 >pod.release\n" + guard)).isEmpty();
+        for (String release : List.of("2.2.3", "2.5.5 held")) {
+            for (String end : List.of("printf 2.5.5 >pod.release", "touch start")) {
+                String before =
+                        "rm -f start; printf '%s' >pod.release; sleep() { echo waits; %s; }\n"
+                                .formatted(release, end);
+                assertThat(shell.text(before + guard))
+                        .contains("must not start")
+                        .endsWith("waits\nwaits\n");
+            }
+        }
+    }
+
+    @Test
     void aProtectedFolderOutlivesAPreStopHook() throws Exception {
         shell.text(Bash.script("kubernetes/protect-folder.sh", Workload.DATA, root + "/local"));
         assertThat(shell.text("rm -rf " + Workload.DATA + "; rm -rf conf; ls")).isEqualTo("data\n");

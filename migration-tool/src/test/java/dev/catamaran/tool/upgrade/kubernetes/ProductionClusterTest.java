@@ -9,6 +9,7 @@ import dev.catamaran.tool.upgrade.container.ContainerSettings;
 import dev.catamaran.tool.upgrade.file.InvalidFileException;
 import dev.catamaran.tool.upgrade.file.Kubernetes;
 import dev.catamaran.tool.upgrade.file.UpgradeFileReader;
+import dev.catamaran.tool.upgrade.file.Way;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -99,7 +100,8 @@ class ProductionClusterTest {
     void aTransitionalPodNeedsNoMoreRoomThanTheOperators(String resources) {
         server(set).set("resources", yaml(resources));
 
-        JsonNode template = Fixtures.templates(set).interim(Fixtures.SETTINGS, true).template();
+        JsonNode template =
+                Fixtures.templates(set).interim(Fixtures.SETTINGS, Way.STAGED).template();
 
         for (String resource : List.of("cpu", "memory")) {
             assertThat(QuotaRoom.use(template, resource))
