@@ -16,7 +16,11 @@ import java.util.Optional;
  * Passes the driver's calls to a real platform, and tells the simulation of commands and fences.
  */
 record ObservedPlatform(
-        Platform real, SimulatedCluster cluster, SimulatedProcesses processes, Faults faults)
+        Platform real,
+        SimulatedCluster cluster,
+        SimulatedProcesses processes,
+        Faults faults,
+        List<String> order)
         implements Platform {
 
     @Override
@@ -47,6 +51,11 @@ record ObservedPlatform(
     }
 
     @Override
+    public void resumeRoll(Step step) throws StepFailedException, InterruptedException {
+        real.resumeRoll(step);
+    }
+
+    @Override
     public Optional<String> logIfEnded(CommandName start, String address)
             throws InterruptedException {
         // only a command ends a simulated process, and these polls would take most of a run's time
@@ -65,7 +74,7 @@ record ObservedPlatform(
                             try {
                                 return switch (method.getName()) {
                                     // the simulated cluster has one thread
-                                    case "hasSeparateMachines" -> false;
+                                    case "hasSeparateMachines", "runsCommandsSideBySide" -> false;
                                     // the script waits in real time, and LiveSettingsScriptTest
                                     // runs it
                                     case "settingsControl" ->
@@ -77,6 +86,8 @@ record ObservedPlatform(
                                     // each call would add a process to every command of every run
                                     case "saveProgress", "readProgress" ->
                                             method.invoke(cluster, arguments);
+                                    case "rollOrder" ->
+                                            order.isEmpty() ? real.inspector().rollOrder() : order;
                                     case "traffic" -> observe(real.inspector().traffic());
                                     default -> method.invoke(real.inspector(), arguments);
                                 };

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.catamaran.tool.home.HomeCopy;
-import dev.catamaran.tool.live.HostNames;
 import dev.catamaran.tool.upgrade.Faults.Point;
 import dev.catamaran.tool.upgrade.Scenario.Direction;
+import dev.catamaran.tool.upgrade.Scenario.Option;
 import dev.catamaran.tool.upgrade.ScenarioRun.Recovery;
 import dev.catamaran.tool.upgrade.driver.Driver;
 import dev.catamaran.tool.upgrade.file.CommandName;
@@ -73,9 +73,11 @@ protected Set<String> accepted = Set.of();
     }
 
     /** Later rows of a combination only vary its releases, and get no sample of faults. */
-    private Scenario firstRow(Way way, Direction direction) throws IOException {
+    private Scenario firstRow(Way way, Direction direction, Set<Option> options)
+            throws IOException {
         return rows().stream()
                 .filter(one -> one.way() == way && one.direction() == direction)
+                .filter(one -> one.options().equals(options))
                 .findFirst()
                 .orElseThrow();
     }
@@ -94,9 +96,10 @@ protected Set<String> accepted = Set.of();
     }
 
     /** Replays a fault that once exposed a bug, whatever the sample holds. */
-    protected void survivesKillAfter(String call, Way way, Direction direction, boolean rollsBack)
+    protected void survivesKillAfter(
+            String call, Way way, Direction direction, boolean rollsBack, Option... options)
             throws Exception {
-        survives(Faults.Kind.KILL_AFTER, call, 0, way, direction, rollsBack);
+        survives(Faults.Kind.KILL_AFTER, call, 0, way, direction, rollsBack, options);
     }
 
     /** The same for any kind of fault. */
@@ -106,9 +109,10 @@ protected Set<String> accepted = Set.of();
             int step,
             Way way,
             Direction direction,
-            boolean rollsBack)
+            boolean rollsBack,
+            Option... options)
             throws Exception {
-        Scenario row = firstRow(way, direction);
+        Scenario row = firstRow(way, direction, Set.of(options));
         Fault fault =
                 new Fault(
                         new Point(kind, call, step),
@@ -117,9 +121,10 @@ protected Set<String> accepted = Set.of();
     }
 
     /** Runs a scenario without a fault, on a set-up that a test has changed. */
-    protected void passes(Way way, Direction direction, String from, String to) throws Exception {
+    protected void passes(Way way, Direction direction, String from, String to, Option... options)
+            throws Exception {
         play(
-                new Scenario(name(), way, direction, from, to),
+                new Scenario(name(), way, direction, from, to, Set.of(options)),
                 Optional.empty(),
                 platform -> platform);
     }
@@ -128,14 +133,11 @@ protected Set<String> accepted = Set.of();
     protected Driver.Result upgradeSingleServer() throws Exception {
         ScenarioRun run =
                 new ScenarioRun(
-                        new Scenario(name(), Way.SINGLE, Direction.FORWARD, "2.2.3", "2.5.2"),
+                        new Scenario(
+                                name(), Way.SINGLE, Direction.FORWARD, "2.2.3", "2.5.2", Set.of()),
                         folders,
                         Optional.empty());
-        try {
-            return run.upgradeOnce(create(run));
-        } finally {
-            HostNames.askFirst(host -> Optional.empty());
-        }
+        return run.upgradeOnce(create(run));
     }
 
     private void survivesFaults(Scenario row) throws Exception {
@@ -191,7 +193,7 @@ protected Set<String> accepted = Set.of();
                 .limit(
                         Integer.getInteger(
                                 "scenario.sample",
-                                row.equals(firstRow(row.way(), row.direction()))
+                                row.equals(firstRow(row.way(), row.direction(), row.options()))
                                         ? sampleSize(row)
                                         : 0))
                 .toList();
@@ -217,7 +219,7 @@ run.accepted = accepted;
                                     run.output()),
                     e);
         } finally {
-            HostNames.askFirst(host -> Optional.empty());
+
             HomeCopy.remove(run.folder());
         }
     }

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.catamaran.tool.companion.SettingsReport;
 import dev.catamaran.tool.live.Credentials;
+import dev.catamaran.tool.live.HostNames;
 import dev.catamaran.tool.live.ServerAddress;
 import dev.catamaran.tool.model.Member;
+import dev.catamaran.tool.upgrade.Scenario.Option;
 import dev.catamaran.tool.upgrade.driver.Driver;
 import dev.catamaran.tool.upgrade.driver.Driver.Outcome;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
@@ -45,10 +47,14 @@ public final class ScenarioRun {
     UnaryOperator<Platform> plantedBug = platform -> platform;
 Set<String> accepted = Set.of();
 
+    /** Replaces the order in which the platform wants its servers rolled. */
+    public List<String> order = List.of();
+
     private final Scenario scenario;
     private final Path folder;
     private final Faults faults;
     private Setup setup;
+    private Path job;
     private UpgradeFile file;
     private SimulatedCluster cluster;
     private Simulation operator;
@@ -60,6 +66,11 @@ Set<String> accepted = Set.of();
         this.faults = new Faults(point, this::follow);
     }
 
+    /** A run without a fault, whose commands a test gives one by one. */
+    public ScenarioRun(Scenario scenario, Path folder) {
+        this(scenario, folder, Optional.empty());
+    }
+
     public Scenario scenario() {
         return scenario;
     }
@@ -67,6 +78,11 @@ Set<String> accepted = Set.of();
     /** The folder of upgrade.yaml, which only this run uses. */
     public Path folder() {
         return folder;
+    }
+
+    /** The folder of the current job. */
+    public Path job() {
+        return job;
     }
 
     public Faults faults() {
@@ -97,23 +113,26 @@ Set<String> accepted = Set.of();
         return new Stage(Outcome.UPGRADED, "", scenario.to(), withFaults);
     }
 
+    private Stage pause(boolean withFaults) {
+        return new Stage(Outcome.PAUSED, "", "", withFaults);
+    }
+
     private Stage rollback() {
         return new Stage(Outcome.ROLLED_BACK, "", scenario.from(), true);
     }
 
     private List<Stage> stages() {
         return switch (scenario.direction()) {
-            case FORWARD -> List.of(upgrade(true));
+            case FORWARD ->
+                    scenario.has(Option.DELETED_PODS)
+                            ? List.of(pause(true), upgrade(true))
+                            : List.of(upgrade(true));
             case RESTART -> List.of(new Stage(Outcome.RESTARTED, "", scenario.from(), true));
             case ROLLBACK ->
                     List.of(
-                            new Stage(
-                                    scenario.way() == Way.SINGLE
-                                            ? Outcome.UPGRADED
-                                            : Outcome.PAUSED,
-                                    "",
-                                    "",
-                                    false),
+                            scenario.way().hasOutage()
+                                    ? new Stage(Outcome.UPGRADED, "", "", false)
+                                    : pause(false),
                             rollback());
             case UNDO ->
                     scenario.way() == Way.STAGED
@@ -128,12 +147,14 @@ Set<String> accepted = Set.of();
     }
 
     void play(Setup given, Recovery recovery) throws Exception {
-        setup = given;
         try {
-            install();
+            install(given);
             for (Stage stage : stages()) {
                 boolean struckEarlier = faults.hasStruck();
                 Optional<Driver.Result> result = run(stage);
+                if (scenario.has(Option.DELETED_PODS) && !hasFinished(result)) {
+                    deletePods();
+                }
                 if (!struckEarlier && faults.hasStruck() && !hasFinished(result)) {
                     if (!setup.reactionTime().isZero()) {
                         cluster.advance(setup.reactionTime().toMillis());
@@ -146,19 +167,77 @@ Set<String> accepted = Set.of();
                 verify(stage, result.orElseThrow());
             }
         } finally {
-            setup.close();
+            close();
+        }
+    }
+
+    /**
+     * While no driver runs, each pod must return with its release. Only the one that is being
+     * replaced may wait.
+     */
+    private void deletePods() throws IOException {
+        Optional<String> replacing =
+                Optional.ofNullable(operator.progress())
+                        .flatMap(progress -> progress.mark(Mark.NODE));
+        for (SimulatedCluster.Machine machine : cluster.machines) {
+            Optional<String> release = setup.server(machine.address).map(Setup.Server::release);
+            setup.deletePod(machine.address);
+            Optional<String> returned = setup.server(machine.address).map(Setup.Server::release);
+            if (release.isPresent() && returned.equals(release)) {
+                processes.adopt(machine);
+            } else {
+                assertThat(replacing)
+                        .as("%s ran %s, and returned with %s", machine.address, release, returned)
+                        .contains(machine.address);
+                processes.follow();
+            }
+            if (scenario.has(Option.ORDERED) && !cluster.answers(machine)) {
+                // Kubernetes would create no higher pod until this one is Ready
+                return;
+            }
         }
     }
 
     /** Runs the upgrade, and leaves the judgement to the caller. */
     Driver.Result upgradeOnce(Setup given) throws Exception {
-        setup = given;
         try {
-            install();
+            install(given);
             return run(upgrade(false)).orElseThrow();
         } finally {
-            setup.close();
+            close();
         }
+    }
+
+    public void requireUpgrade() throws Exception {
+        require(upgrade(false));
+    }
+
+    public void requirePause() throws Exception {
+        require(pause(false));
+    }
+
+    public void requireRollback() throws Exception {
+        require(rollback());
+    }
+
+    private void require(Stage stage) throws Exception {
+        verify(stage, run(stage).orElseThrow());
+    }
+
+    /** Runs a rollback, and leaves the judgement to the caller. */
+    public Driver.Result tryRollback(String... accepted) throws IOException {
+        operator.accepted = Set.of(accepted);
+        return run(rollback()).orElseThrow();
+    }
+
+    /** What would have harmed a real cluster so far. */
+    public List<String> violations() {
+        return cluster.violations;
+    }
+
+    public void close() throws Exception {
+        HostNames.askFirst(host -> Optional.empty());
+        setup.close();
     }
 
     private static boolean hasFinished(Optional<Driver.Result> result) {
@@ -177,7 +256,7 @@ Set<String> accepted = Set.of();
 
     /** Returns false if no server has been replaced yet, or if the way back has ended. */
     private boolean rollsBack() throws Exception {
-        if (scenario.way() == Way.SINGLE && !operator.hasUnfinishedJob()) {
+        if (scenario.way().hasOutage() && !operator.hasUnfinishedJob()) {
             // the check has not passed, and the command line refuses this before the driver runs
             return false;
         }
@@ -197,7 +276,8 @@ Set<String> accepted = Set.of();
         return true;
     }
 
-    private void install() throws Exception {
+    public void install(Setup given) throws Exception {
+        setup = given;
         file = UpgradeFileReader.parse("upgrade.yaml", setup.install());
         cluster = new SimulatedCluster(scenario.toString().hashCode(), file.addresses());
         file.companion().ifPresent(companion -> cluster.companion = companion.address());
@@ -209,10 +289,12 @@ Set<String> accepted = Set.of();
         if (scenario.way() != Way.STAGED) {
             cluster.swaps.begin(scenario.from());
         }
+        cluster.swaps.offline = scenario.way() == Way.OFFLINE;
         operator = new Simulation(cluster, "anna");
         operator.file = Optional.of(file);
 operator.accepted = accepted;
         processes = new SimulatedProcesses(cluster, setup, scenario);
+        operator.merger = Optional.of(addresses -> processes.log().merge(job, addresses));
         processes.adopt();
         processes.write();
     }
@@ -224,7 +306,7 @@ operator.accepted = accepted;
         operator.until =
                 Optional.of(scenario.way() == Way.STAGED ? "jraft" : "roll-2")
                         .filter(step -> stage.outcome() == Outcome.PAUSED);
-        Path job = Files.createDirectories(folder.resolve("job-" + operator.nextJob()));
+        job = Files.createDirectories(folder.resolve("job-" + operator.nextJob()));
         operator.carriedFile = Optional.of(CommandProcess.carriedFile(job));
         try {
             Platform real =
@@ -238,7 +320,7 @@ operator.accepted = accepted;
                                     cluster,
                                     operator.output::add));
             operator.platform =
-                    new ObservedPlatform(plantedBug.apply(real), cluster, processes, faults);
+                    new ObservedPlatform(plantedBug.apply(real), cluster, processes, faults, order);
             return Optional.of(
                     switch (stage.outcome()) {
                         case ROLLED_BACK -> operator.rollback();

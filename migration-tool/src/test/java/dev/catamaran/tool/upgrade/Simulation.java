@@ -47,6 +47,7 @@ public final class Simulation implements JobStore {
     Platform platform;
     Optional<UpgradeFile> file = Optional.empty();
     Optional<Path> carriedFile = Optional.empty();
+    Optional<Merger> merger = Optional.empty();
 
     Optional<String> until = Optional.empty();
     Optional<String> targetRelease = Optional.empty();
@@ -200,8 +201,17 @@ public final class Simulation implements JobStore {
     }
 
     @Override
-    public Set<String> mergePacked(List<String> addresses, boolean withConfigs) {
-        return cluster.swaps.merge(addresses);
+    public Set<String> mergePacked(List<String> addresses, boolean withConfigs) throws IOException {
+        return merger.isPresent() ? merger.get().merge(addresses) : cluster.swaps.merge(addresses);
+    }
+
+    @Override
+    public RegistryTable mergedRecords() {
+        return cluster.acknowledged;
+    }
+
+    interface Merger {
+        Set<String> merge(List<String> addresses) throws IOException;
     }
 
     private interface Verb {

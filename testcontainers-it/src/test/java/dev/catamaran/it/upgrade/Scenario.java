@@ -41,7 +41,7 @@ public record Scenario(
                     case "compose" ->
                             "final-files|handover|no-sudo|example=cluster-(hostname|embedded)";
                     case "kubernetes" ->
-                            "final-files|handover|admin-role|argo|faults|cluster-ip|hostile|ordered|no-claims|storage=derby|example=(quick-start|deployment|actuator|operator)";
+                            "final-files|handover|admin-role|argo|faults|cluster-ip|hostile|ordered|no-claims|deleted-pods|crashed|storage=derby|example=(quick-start|deployment|actuator|operator)";
                     case "commands" -> "";
                     default -> throw new IllegalArgumentException(id + ": unknown set-up " + setup);
                 };

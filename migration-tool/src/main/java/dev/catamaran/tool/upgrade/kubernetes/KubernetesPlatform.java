@@ -39,6 +39,7 @@ import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -64,6 +65,10 @@ public final class KubernetesPlatform implements ServerControl {
     private final FormerAddresses former;
     private final ServiceEndpoints services;
     private final PodTraffic traffic;
+
+    /** How many pods an offline upgrade copies at once. */
+    private final int threads;
+
     private boolean proved;
     private @Nullable ApiClient client;
     private @Nullable Parts parts;
@@ -85,11 +90,17 @@ public final class KubernetesPlatform implements ServerControl {
 
     /** Calls nothing yet. */
     public KubernetesPlatform(PlatformContext context) {
-        this(context, new Workspace(Path.of(Workspace.MOUNTED)), null);
+        this(
+                context,
+                new Workspace(Path.of(Workspace.MOUNTED)),
+                null,
+                context.file().nodes().size());
     }
 
-    KubernetesPlatform(PlatformContext context, Workspace workspace, @Nullable ApiClient client) {
+    KubernetesPlatform(
+            PlatformContext context, Workspace workspace, @Nullable ApiClient client, int threads) {
         this.context = context;
+        this.threads = threads;
         this.workspace = workspace;
         this.client = client;
         this.file = context.file();
@@ -180,8 +191,16 @@ public final class KubernetesPlatform implements ServerControl {
         return file.way() == Way.OFFLINE;
     }
 
-    private PodSwap.AllPods allPods() throws IOException, InterruptedException {
-        return new PodSwap.AllPods(swap(), context);
+    private boolean isRolling() {
+        return file.way() == Way.ROLLING;
+    }
+
+    private PodRoll roll(Request request) throws IOException, InterruptedException {
+        return new PodRoll(swap(), request);
+    }
+
+    private AllPods allPods() throws IOException, InterruptedException {
+        return new AllPods(swap(), context, threads);
     }
 
     private synchronized PodSwap swap() throws IOException, InterruptedException {
@@ -309,6 +328,9 @@ public final class KubernetesPlatform implements ServerControl {
         } else {
             parts().data().backUp(pod(request));
         }
+        if (isRolling()) {
+            roll(request).prepare();
+        }
     }
 
     @Override
@@ -318,7 +340,9 @@ public final class KubernetesPlatform implements ServerControl {
             case MEMBER -> parts().pods().stopMember(pod(request));
             case OLD, NEW -> {
                 if (isOffline()) {
-                    allPods().stop(server);
+                    allPods().stop(request, server);
+                } else if (isRolling()) {
+                    roll(request).stop(server);
                 } else {
                     swap().stop(request, server);
                 }
@@ -338,6 +362,8 @@ public final class KubernetesPlatform implements ServerControl {
             case OLD, NEW -> {
                 if (isOffline()) {
                     allPods().start(request, server);
+                } else if (isRolling()) {
+                    roll(request).start(server);
                 } else {
                     swap().start(request, server);
                 }
@@ -361,6 +387,13 @@ public final class KubernetesPlatform implements ServerControl {
         String script =
                 "unset JAVA_TOOL_OPTIONS _JAVA_OPTIONS && catamaran "
                         + Bash.line(change.verb(HOME, options));
+        if (isRolling()) {
+            roll(request)
+                    .changeData(
+                            change == DataChange.SET_ASIDE ? ServerRole.NEW : ServerRole.OLD,
+                            script);
+            return;
+        }
         if (request.command().isOfSwap()) {
             swap().onClaim(pod, script, input);
             return;
@@ -515,13 +548,31 @@ public final class KubernetesPlatform implements ServerControl {
     @Override
     public boolean isStopped(String address) throws InterruptedException {
         try {
-            return file.addresses().contains(address)
-                    && (isOffline()
-                            ? allPods().isIdle(Kubernetes.pod(address))
-                            : parts().pods().isStopped(Kubernetes.pod(address)));
+            if (!file.addresses().contains(address)) {
+                return false;
+            }
+            String pod = Kubernetes.pod(address);
+            return switch (file.way()) {
+                case OFFLINE -> allPods().isIdle(pod);
+                case ROLLING -> PodRoll.isHeld(parts().set(), pod);
+                case STAGED, SINGLE -> parts().pods().isStopped(pod);
+            };
         } catch (IOException unknown) {
             return false;
         }
+    }
+
+    @Override
+    public List<String> rollOrder() {
+        List<String> pods = new ObjectNames(target.workload()).pods(file.nodes().size());
+        return file.addresses().stream()
+                .sorted(Comparator.comparing(address -> -pods.indexOf(Kubernetes.pod(address))))
+                .toList();
+    }
+
+    @Override
+    public void resumeRoll(Request request) throws IOException, InterruptedException {
+        roll(request).resume();
     }
 
     /** A new pod must be scheduled, and older clusters cache its name for 30 s. */
@@ -632,6 +683,24 @@ public final class KubernetesPlatform implements ServerControl {
     public Cleanup cleanup() {
         return new KubernetesCleanup(
                 new Kubectl(target.context(), target.namespace()), target, file.addresses());
+    }
+
+    @Override
+    public Optional<String> targetRelease() {
+        try {
+            return api().pods(file.addresses()).stream()
+                            .anyMatch(
+                                    pod ->
+                                            pod.requestedImage(target.container())
+                                                    .equals(target.nacos2Image()))
+                    ? Optional.of(target())
+                    : Optional.empty();
+        } catch (IOException unknown) {
+            return Optional.empty();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return Optional.empty();
+        }
     }
 
     @Override

@@ -12,6 +12,7 @@ import dev.catamaran.tool.upgrade.container.ContainerSettings;
 import dev.catamaran.tool.upgrade.container.HealthCommand;
 import dev.catamaran.tool.upgrade.container.MountPoints;
 import dev.catamaran.tool.upgrade.file.Kubernetes;
+import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.process.Resources;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
@@ -81,6 +82,11 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
     record WithSecret(ObjectNode template, String secretName, Map<String, String> secret) {
         boolean made(Pod pod) {
             return pod.isOf(template);
+        }
+
+        /** A variant of the template, with the same digest and Secret. */
+        WithSecret with(ObjectNode variant) {
+            return new WithSecret(variant, secretName, secret);
         }
 
         ObjectNode secretObject() {
@@ -169,8 +175,12 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
     }
 
     /** For dry runs: the template that comes between the operator's and the target's. */
-    WithSecret interim(ContainerSettings settings, boolean hasMembers) {
-        return hasMembers ? transitional(Map.of("any", settings), "any", Optional.empty()) : idle();
+    WithSecret interim(ContainerSettings settings, Way way) {
+        return switch (way) {
+            case STAGED -> transitional(Map.of("any", settings), "any", Optional.empty());
+            case ROLLING -> ReleaseGuard.addTo(nacos2(settings), "any", this);
+            case SINGLE, OFFLINE -> idle();
+        };
     }
 
     /** The template that stays. */

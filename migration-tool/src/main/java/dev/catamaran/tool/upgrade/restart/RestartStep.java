@@ -22,6 +22,7 @@ import dev.catamaran.tool.upgrade.watch.Expectation;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -121,7 +122,7 @@ public final class RestartStep {
         return observer.file().way() == Way.OFFLINE;
     }
 
-    /** The first node stands for all, in the journal and for the actions that need one server. */
+    /** The first node stands for all in the journal. Actions get one that answers, if any does. */
     private void replaceAll() throws IOException, StepFailedException, InterruptedException {
         String first = observer.addresses().get(0);
         if (!job.has(Mark.NODE)) {
@@ -137,9 +138,10 @@ public final class RestartStep {
                         || !cluster.where(leaving().runs()).isEmpty())) {
             job.set(Mark.TARGET_STARTED);
         }
+        String answering = cluster.where(leaving().runs()).stream().findFirst().orElse(first);
         try {
             runner.run(
-                    facts(first, cluster),
+                    facts(answering, cluster),
                     AllServers.resume(observer, job, cluster, leaving(), coming()));
         } catch (StepFailedException.RestartNeeded needed) {
             beginRepair(needed);
@@ -193,11 +195,16 @@ public final class RestartStep {
                 purpose() == Purpose.RESTART
                         ? one -> !done.contains(one.address())
                         : leaving().runs();
+        List<String> order =
+                new ArrayList<>(job.step().isOfRoll() ? job.inspector().rollOrder() : List.of());
+        if (purpose() == Purpose.ROLLBACK) {
+            Collections.reverse(order);
+        }
         ClusterState cluster =
                 observer.awaitState(
                         "every node to be ready",
-                        now -> obstacles(now, now.nextToReplace(due).orElse("")));
-        Optional<String> node = cluster.nextToReplace(due);
+                        now -> obstacles(now, now.nextToReplace(due, order).orElse("")));
+        Optional<String> node = cluster.nextToReplace(due, order);
         if (node.isEmpty() || purpose() != Purpose.ROLLBACK) {
             gate.takeBaseline();
         }

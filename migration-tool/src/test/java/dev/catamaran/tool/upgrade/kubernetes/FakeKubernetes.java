@@ -6,6 +6,7 @@ import static org.assertj.core.api.InstanceOfAssertFactories.type;
 
 import com.alibaba.nacos.consistency.entity.Response;
 import dev.catamaran.tool.upgrade.Setup;
+import dev.catamaran.tool.upgrade.SimulatedProcesses;
 import dev.catamaran.tool.upgrade.container.FakeImages;
 import dev.catamaran.tool.upgrade.container.FakeVolume;
 import dev.catamaran.tool.upgrade.file.Kubernetes;
@@ -55,6 +56,17 @@ final class FakeKubernetes extends ApiClient {
 
     boolean allowsEphemeralContainers = true;
 
+    /** Whether a deleted pod of the workload gets a successor. */
+    boolean canSchedule = true;
+
+    Runnable onTemplateChange = () -> {};
+
+    /** Runs after each change of an object or in a pod. */
+    Runnable afterChange = () -> {};
+
+    /** Whether the current revision follows the pods also under OnDelete. */
+    boolean endsRolloutsOnDelete;
+
     /** What {@code filter.sh} prints for these actions in place of its program. */
     Set<String> filterAnswersNone = Set.of();
 
@@ -95,22 +107,26 @@ final class FakeKubernetes extends ApiClient {
         String strategy = Json.text(new Workload(workload, "server").strategy(), "/type");
         String revision = "r" + Json.canonical(template).hashCode();
         revisions.put(revision, template.deepCopy());
+        if (!revision.equals(Json.text(workload, "/status/updateRevision"))) {
+            onTemplateChange.run();
+        }
         ObjectNode status = workload.withObject("/status").put("updateRevision", revision);
-        int partition = workload.at("/spec/updateStrategy/rollingUpdate/partition").asInt(0);
-        boolean isHeld = workload.at("/spec/paused").asBoolean(false) || partition > 0;
+        boolean isPaused = workload.at("/spec/paused").asBoolean(false);
+        boolean mayCreate = canSchedule;
         for (String address : addresses) {
             String name = Kubernetes.pod(address);
             if (pods.containsKey(name)
-                    && !isHeld
+                    && !isPaused
                     && !strategy.equals("OnDelete")
+                    && nextRevision(address).equals(revision)
                     && !Json.text(pods.get(name).json, REVISION).equals(revision)) {
                 assertThat(strategy)
-                        .as("the strategy by which a pod is replaced")
+                        .as("the strategy by which %s is replaced", name)
                         .isEqualTo("Recreate");
                 removePod(name);
             }
-            if (!pods.containsKey(name)) {
-                String of = isHeld ? Json.text(status, "/currentRevision") : revision;
+            if (!pods.containsKey(name) && mayCreate) {
+                String of = nextRevision(address);
                 ObjectNode pod =
                         start(
                                 name,
@@ -119,22 +135,55 @@ final class FakeKubernetes extends ApiClient {
                 pod.withArray("/metadata/ownerReferences").addObject().put("name", "nacos-hash");
                 pod.withObject("/metadata/labels").put("controller-revision-hash", of);
             }
+            mayCreate &= !isOrdered() || isReady(address);
         }
         long updated =
                 addresses.stream()
-                        .map(address -> pods.get(Kubernetes.pod(address)).json)
-                        .filter(pod -> Json.text(pod, REVISION).equals(revision))
+                        .flatMap(address -> podAt(address).stream())
+                        .filter(pod -> Json.text(pod.json, REVISION).equals(revision))
                         .count();
         status.put("updatedReplicas", updated);
-        if (updated == addresses.size() && !strategy.equals("OnDelete")) {
+        if (updated == addresses.size() && (endsRolloutsOnDelete || !strategy.equals("OnDelete"))) {
             status.put("currentRevision", revision);
         }
+
         JsonNode companion = objects.get("statefulsets/nacos-companion");
         if (companion == null) {
             removePod("nacos-companion-0");
         } else if (!pods.containsKey("nacos-companion-0")) {
             start("nacos-companion-0", "nacos-companion-0", companion.at("/spec/template"));
         }
+    }
+
+    /** The revision from which the controller would make this pod now. */
+    private String nextRevision(String address) {
+        boolean isHeld =
+                workload.at("/spec/paused").asBoolean(false)
+                        || addresses.indexOf(address)
+                                < workload.at("/spec/updateStrategy/rollingUpdate/partition")
+                                        .asInt(0);
+        return Json.text(workload, isHeld ? "/status/currentRevision" : "/status/updateRevision");
+    }
+
+    /** The release that would start if this pod were deleted now; empty if none would. */
+    Optional<String> releaseAfterDeletion(String address) {
+        ObjectNode pod = (ObjectNode) revisions.get(nextRevision(address)).deepCopy();
+        pod.withObject("/metadata").put("name", Kubernetes.pod(address));
+        return new FakePod(pod, new FakeVolume(), choices(), images)
+                .server()
+                .map(Setup.Server::release);
+    }
+
+    private JsonNode choices() {
+        return objects.getOrDefault("configmaps/nacos-upgrade-servers", Json.object()).path("data");
+    }
+
+    private boolean isOrdered() {
+        return Json.text(workload, "/spec/podManagementPolicy").equals("OrderedReady");
+    }
+
+    private Optional<FakePod> podAt(String address) {
+        return Optional.ofNullable(pods.get(Kubernetes.pod(address)));
     }
 
     private ObjectNode start(String key, String name, JsonNode template) {
@@ -150,30 +199,21 @@ final class FakeKubernetes extends ApiClient {
         pod.withObject("/metadata").put("name", name).put("uid", "uid" + ++created);
         pod.withObject("/spec").put("nodeName", "worker");
         pod.withObject("/status").put("podIP", "127.0.0.1");
-        for (JsonNode container : pod.at("/spec/containers")) {
-            pod.withArray("/status/containerStatuses")
-                    .addObject()
-                    .set("name", container.path("name"))
-                    .withObject("/state/running")
-                    .put("startedAt", "2020-01-01T00:00:00Z");
-        }
+
+        FakePod started = new FakePod(pod, dataOf(key, pod), choices(), images);
+
         if (isPlaced && QuotaRoom.use(pod, "cpu") > freeCpu) {
             pod.putObject("status")
                     .put("phase", "Failed")
                     .put("reason", "OutOfcpu")
                     .put("message", "the node is full");
         }
-        String choice =
-                objects.getOrDefault("configmaps/nacos-upgrade-servers", Json.object())
-                        .path("data")
-                        .path(name)
-                        .asString("none");
         if (new Pod(pod).isTransitional()
                 && addresses.contains(key + Kubernetes.domain(addresses.get(0)))) {
             requireOldServersWouldReturn();
         }
         objects.put("pods/" + name, pod);
-        pods.put(key, new FakePod(pod, dataOf(key, pod), choice, images));
+        pods.put(key, started);
         return pod;
     }
 
@@ -211,7 +251,8 @@ final class FakeKubernetes extends ApiClient {
         List<String> needed = new ArrayList<>();
         pod.findValues("secretRef")
                 .forEach(one -> needed.add("secrets/" + Json.text(one, "/name")));
-        pod.findValues("configMap")
+        pod.findValues("configMap").stream()
+                .filter(one -> !one.path("optional").asBoolean(false))
                 .forEach(one -> needed.add("configmaps/" + Json.text(one, "/name")));
         pod.findValuesAsString("secretName").forEach(name -> needed.add("secrets/" + name));
         pod.findValuesAsString("claimName")
@@ -253,6 +294,12 @@ final class FakeKubernetes extends ApiClient {
         reconcile();
     }
 
+    /** Deletes a pod behind the driver's back. */
+    void evict(String name) {
+        removePod(name);
+        reconcile();
+    }
+
     private static String podKey(String name) {
         return name.startsWith("nacos-hash-") ? "nacos-0" : name;
     }
@@ -282,14 +329,28 @@ final class FakeKubernetes extends ApiClient {
     }
 
     private boolean isReady(String address) {
-        return images.run().processes().answers(address)
-                && !(targetFailsProbes
-                        && new Pod(pods.get(Kubernetes.pod(address)).json).isNacos2());
+        if (podAt(address).filter(pod -> new Pod(pod.json).isRunning()).isEmpty()) {
+            return false;
+        }
+        FakePod pod = podAt(address).orElseThrow();
+        SimulatedProcesses processes = images.run().processes();
+        // the installed pods run before the simulation follows them
+        return processes == null
+                || pod.isIdleWithoutProbe()
+                || (processes.answers(address)
+                        && !(targetFailsProbes && new Pod(pod.json).isNacos2()));
     }
 
     private void probe() {
+        if (addresses.stream().anyMatch(address -> podAt(address).isEmpty())) {
+            reconcile();
+        }
         for (String address : addresses) {
+            if (podAt(address).isEmpty()) {
+                continue;
+            }
             ObjectNode pod = pods.get(Kubernetes.pod(address)).json;
+
             boolean passes = isReady(address);
             boolean selected =
                     pod.at("/metadata/labels")
@@ -325,6 +386,7 @@ final class FakeKubernetes extends ApiClient {
         if (!allowsEphemeralContainers) {
             return new Response(key, 403, "{\"message\": \"violates PodSecurity\"}");
         }
+        assertThat(body).as("an ephemeral container").doesNotContain("subPath");
         ObjectNode pod = objects.get(key.replace("/ephemeralcontainers", ""));
         for (JsonNode container :
                 dryRun ? Json.object() : Json.parse(body).at("/spec/ephemeralContainers")) {
@@ -386,6 +448,7 @@ final class FakeKubernetes extends ApiClient {
             removePod(podKey(Json.name(object)));
         }
         reconcile();
+        afterChange.run();
         return Optional.of(object);
     }
 
@@ -397,7 +460,7 @@ final class FakeKubernetes extends ApiClient {
         if (servers.contains(deleted) && isReady(addresses.get(servers.indexOf(deleted)))) {
             assertThat(
                             servers.stream()
-                                    .filter(peer -> !peer.equals(deleted))
+                                    .filter(peer -> !peer.equals(deleted) && pods.containsKey(peer))
                                     .filter(
                                             peer ->
                                                     !pods.get(peer)
@@ -444,6 +507,11 @@ final class FakeKubernetes extends ApiClient {
                         .faults()
                         .call(
                                 "exec " + name,
-                                () -> pods.get(podKey(name)).exec(container, script, given)));
+                                () ->
+                                        Optional.ofNullable(pods.get(podKey(name)))
+                                                .orElseThrow(
+                                                        () -> new IOException(name + " not found"))
+                                                .exec(container, script, given)));
+        afterChange.run();
     }
 }

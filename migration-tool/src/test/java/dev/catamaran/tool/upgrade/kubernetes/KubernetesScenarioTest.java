@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.catamaran.tool.upgrade.Faults;
 import dev.catamaran.tool.upgrade.Handover;
 import dev.catamaran.tool.upgrade.Scenario;
 import dev.catamaran.tool.upgrade.Scenario.Direction;
+import dev.catamaran.tool.upgrade.Scenario.Option;
 import dev.catamaran.tool.upgrade.ScenarioContract;
 import dev.catamaran.tool.upgrade.ScenarioRun;
 import dev.catamaran.tool.upgrade.Setup;
@@ -51,7 +53,7 @@ class KubernetesScenarioTest extends ScenarioContract {
 
     @Override
     protected int sampleSize(Scenario scenario) {
-        return 2;
+        return scenario.way() == Way.OFFLINE ? 1 : 2;
     }
 
     @Override
@@ -126,17 +128,31 @@ class KubernetesScenarioTest extends ScenarioContract {
     @Test
     void aResumedRollbackGivesTheOtherPodsTheirTemplateBack() throws Exception {
         survivesKillAfter(
-                "start-old nacos-1.peers: DELETE pods/nacos-1 #1",
+                "stop-new nacos-1.peers: DELETE pods/nacos-1 #1",
                 Way.ROLLING,
                 Scenario.Direction.ROLLBACK,
                 false);
+    }
+
+    @Test
+    void aRollbackFollowsAnUndoWhosePodsStillWaitForTheirData() throws Exception {
+        survives(
+                Faults.Kind.DISK_FULL,
+                "start-new nacos-0.peers: exec nacos-0 #1",
+                1,
+                Way.OFFLINE,
+                Direction.FORWARD,
+                true,
+                Option.DERBY,
+                Option.NO_CLAIMS,
+                Option.ORDERED);
     }
 
     private void passesWith(Consumer<FakeKubernetes> cluster, Way way, Direction direction)
             throws Exception {
         change = cluster.andThen(FakeKubernetes::install);
         switch (way) {
-            case STAGED -> passes(way, direction, "1.4.3", "2.5.2");
+            case STAGED, OFFLINE -> passes(way, direction, "1.4.3", "2.5.2");
             case ROLLING ->
                     passes(
                             way,
@@ -144,8 +160,6 @@ class KubernetesScenarioTest extends ScenarioContract {
                             direction == Direction.RESTART ? "3.1.1" : "2.5.2",
                             "3.1.1");
             case SINGLE -> passes(way, direction, "2.2.3", "2.5.2");
-            case OFFLINE ->
-                    throw new IllegalArgumentException("the fake cluster cannot go offline");
         }
     }
 
@@ -191,6 +205,11 @@ accepted = Set.of(TrafficControl.NO_FILTER);
                 },
                 Way.ROLLING,
                 Direction.FORWARD);
+    }
+
+    @Test
+    void aRollDoesNotDependOnWhenAStatefulSetEndsItsRollout() throws Exception {
+        passesWith(api -> api.endsRolloutsOnDelete = true, Way.ROLLING, Direction.UNDO);
     }
 
     private ObjectNode workload() {
