@@ -52,8 +52,8 @@ public abstract class ScenarioContract {
 
     @TempDir Path folders;
 
-/** What the operator passes to {@code --accept}. */
-protected Set<String> accepted = Set.of();
+    /** What the operator passes to {@code --accept}. */
+    protected Set<String> accepted = Set.of();
 
     /** The value in the table's column {@code setup}. */
     protected abstract String name();
@@ -205,7 +205,7 @@ protected Set<String> accepted = Set.of();
                 new ScenarioRun(
                         row, Files.createTempDirectory(folders, "run"), fault.map(Fault::point));
         run.plantedBug = bug;
-run.accepted = accepted;
+        run.accepted = accepted;
         try {
             run.play(create(run), fault.map(Fault::recovery).orElse(Recovery.RESUME));
             return run.faults();

@@ -45,7 +45,7 @@ public final class ScenarioRun {
     private record Stage(Outcome outcome, String hanging, String release, boolean withFaults) {}
 
     UnaryOperator<Platform> plantedBug = platform -> platform;
-Set<String> accepted = Set.of();
+    Set<String> accepted = Set.of();
 
     /** Replaces the order in which the platform wants its servers rolled. */
     public List<String> order = List.of();
@@ -292,7 +292,7 @@ Set<String> accepted = Set.of();
         cluster.swaps.offline = scenario.way() == Way.OFFLINE;
         operator = new Simulation(cluster, "anna");
         operator.file = Optional.of(file);
-operator.accepted = accepted;
+        operator.accepted = accepted;
         processes = new SimulatedProcesses(cluster, setup, scenario);
         operator.merger = Optional.of(addresses -> processes.log().merge(job, addresses));
         processes.adopt();

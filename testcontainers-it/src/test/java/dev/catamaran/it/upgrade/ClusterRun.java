@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.catamaran.history.instances.Recording;
-import dev.catamaran.it.report.UpgradePlatform;
 import dev.catamaran.it.report.Witness;
 import dev.catamaran.it.server.NacosClient;
 import dev.catamaran.it.upgrade.Observation.Kind;
@@ -314,7 +313,7 @@ abstract class ClusterRun {
         if (row.has("argo")) {
             command.add("--accept=gitops");
         }
-        
+
         return command;
     }
 

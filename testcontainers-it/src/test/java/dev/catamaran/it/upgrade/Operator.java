@@ -55,7 +55,7 @@ final class Operator implements AutoCloseable {
                         .toList());
         file.put("companion", "none");
         file.put("commands", commands);
-file.put("packet-filter", false);
+        file.put("packet-filter", false);
         tool("pack-records", "upgrade", "home", "pack", "{home}");
         tool("unpack-records", "upgrade", "home", "unpack", "{home}");
         tool("prepare-nacos1", "upgrade", "home", "for-nacos1", "{home}");

@@ -18,26 +18,33 @@ import java.util.Map;
 final class UncheckedInstances {
 
     private static final int COUNT = 9;
-private static final int SERVICES = 3;
-private static final Map<String, String> NO_CHECKER = Map.of("checkPort", "80", "useInstancePort4Check", "true", "healthChecker", "{\"type\":\"NONE\"}");
+    private static final int SERVICES = 3;
+    private static final Map<String, String> NO_CHECKER =
+            Map.of(
+                    "checkPort",
+                    "80",
+                    "useInstancePort4Check",
+                    "true",
+                    "healthChecker",
+                    "{\"type\":\"NONE\"}");
 
     private UncheckedInstances() {}
 
     static void register(List<NacosApi> servers) {
         NacosApi server = servers.get(0);
         for (int i = 1; i <= COUNT; i++) {
-    int number = i;
-    if (number <= SERVICES) {
-        untilAcknowledged(() -> call(server, "POST", "/v1/ns/service", number, Map.of()));
-        untilAcknowledged(() -> call(server, "PUT", "/v1/ns/cluster", number, NO_CHECKER));
-    }
-    Map<String, String> health = Map.of("healthy", "" + (number < COUNT));
-    untilAcknowledged(() -> call(server, "POST", "/v1/ns/instance", number, health));
-}
-await("the health of the unchecked instances")
-    .atMost(Duration.ofMinutes(1))
-    .during(Duration.ofSeconds(6))
-    .until(() -> servers.stream().allMatch(one -> wrongAt(one).isEmpty()));
+            int number = i;
+            if (number <= SERVICES) {
+                untilAcknowledged(() -> call(server, "POST", "/v1/ns/service", number, Map.of()));
+                untilAcknowledged(() -> call(server, "PUT", "/v1/ns/cluster", number, NO_CHECKER));
+            }
+            Map<String, String> health = Map.of("healthy", "" + (number < COUNT));
+            untilAcknowledged(() -> call(server, "POST", "/v1/ns/instance", number, health));
+        }
+        await("the health of the unchecked instances")
+                .atMost(Duration.ofMinutes(1))
+                .during(Duration.ofSeconds(6))
+                .until(() -> servers.stream().allMatch(one -> wrongAt(one).isEmpty()));
     }
 
     /** The instances whose health is wrong at a server. */

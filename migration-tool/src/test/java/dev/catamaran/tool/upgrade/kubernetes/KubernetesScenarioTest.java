@@ -1,8 +1,7 @@
 package dev.catamaran.tool.upgrade.kubernetes;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.catamaran.tool.upgrade.Faults;
 import dev.catamaran.tool.upgrade.Handover;
@@ -185,7 +184,7 @@ class KubernetesScenarioTest extends ScenarioContract {
     @ParameterizedTest
     @EnumSource(names = {"FORWARD", "RESTART"})
     void aReadinessGateOpensWithoutAPacketFilter(Direction direction) throws Exception {
-accepted = Set.of(TrafficControl.NO_FILTER);
+        accepted = Set.of(TrafficControl.NO_FILTER);
         passesWith(
                 api -> {
                     api.hasReadinessGate = true;
@@ -197,7 +196,7 @@ accepted = Set.of(TrafficControl.NO_FILTER);
 
     @Test
     void withoutAPacketFilterThePauseBeginsAfterThePreStopHook() throws Exception {
-accepted = Set.of(TrafficControl.NO_FILTER);
+        accepted = Set.of(TrafficControl.NO_FILTER);
         passesWith(
                 api -> {
                     api.preStopLooks = 20;
@@ -376,7 +375,7 @@ accepted = Set.of(TrafficControl.NO_FILTER);
     @ParameterizedTest
     @CsvSource({"count, has no nftables", "counted, the kubelet's probes"})
     void goesOnWithoutAFilterThatDoesNotWork(String action, String reason) throws Exception {
-accepted = Set.of(TrafficControl.NO_FILTER);
+        accepted = Set.of(TrafficControl.NO_FILTER);
         passesWith(
                 api -> {
                     api.filterAnswersNone = Set.of(action);
@@ -413,11 +412,12 @@ accepted = Set.of(TrafficControl.NO_FILTER);
 
     @Test
     void aStagedUpgradeWithoutAPacketFilterNeedsConsent() throws Exception {
-Consumer<FakeKubernetes> noFilter = api -> api.allowsEphemeralContainers = false;
-assertThatThrownBy(() -> passesWith(noFilter, Way.STAGED, Direction.FORWARD)).hasMessageContainingAll("the upgrade cannot begin", "pods/ephemeralcontainers");
+        Consumer<FakeKubernetes> noFilter = api -> api.allowsEphemeralContainers = false;
+        assertThatThrownBy(() -> passesWith(noFilter, Way.STAGED, Direction.FORWARD))
+                .hasMessageContainingAll("the upgrade cannot begin", "pods/ephemeralcontainers");
 
-accepted = Set.of(TrafficControl.NO_FILTER);
-passesWith(noFilter, Way.STAGED, Direction.FORWARD);
+        accepted = Set.of(TrafficControl.NO_FILTER);
+        passesWith(noFilter, Way.STAGED, Direction.FORWARD);
     }
 
     @Test
