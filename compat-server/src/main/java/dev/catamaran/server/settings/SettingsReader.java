@@ -73,7 +73,9 @@ public final class SettingsReader {
         try {
             return new SettingsReader(
                             SettingSources.gather(commandLine, set, properties, environment),
-                            JobToken.file(environment))
+                            JobToken.path(environment)
+                                    .map(Path::of)
+                                    .filter(file -> !Files.notExists(file)))
                     .settings();
         } catch (java.nio.file.InvalidPathException e) {
             return new Reading.Unusable(

@@ -163,6 +163,12 @@ public final class ScenarioRun {
                         return;
                     }
                     result = resume(stage);
+                    if (stage.outcome() == Outcome.UNDONE
+                            && result.orElseThrow().message().contains("clients could reach")) {
+                        // the filters lapsed while no driver ran, so only a rollback is safe
+                        assertThat(rollsBack()).isTrue();
+                        return;
+                    }
                 }
                 verify(stage, result.orElseThrow());
             }

@@ -90,6 +90,8 @@ public final class SimulatedProcesses {
         int known = cluster.violations.size();
         follow();
         cluster.violations.subList(known, cluster.violations.size()).clear();
+        // Nacos itself expires the edits of the clients that had to reconnect
+        cluster.restarts.editsExpireAtMs.clear();
         unplanned.add(address);
     }
 

@@ -26,6 +26,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** A driver is killed, its journal is lost, and another machine takes the cluster over. */
 class TakeOverTest {
 
+    /** Without {@code -Pfull}, the driver is killed only at a sample of the points. */
+    private static final int STRIDE = Boolean.getBoolean("catamaran.full") ? 1 : 7;
+
     /** A cluster, and the command that is killed on it. */
     @SuppressWarnings("ImmutableEnumChecker") // the functions have no state
     enum Job {
@@ -133,7 +136,8 @@ class TakeOverTest {
                 .as(wanted.message())
                 .isIn(Outcome.UPGRADED, Outcome.ROLLED_BACK, Outcome.RESTARTED, Outcome.UNDONE);
         List<String> differences = new ArrayList<>();
-        for (int point = 0; differences.size() < 5; point++) {
+        int start = Math.floorMod(Integer.getInteger("scenario.seed", 0) + job.ordinal(), STRIDE);
+        for (int point = start; differences.size() < 5; point += STRIDE) {
             Simulation first = clusters.get();
             if (!first.isKilledAt(point, () -> job.run(first))) {
                 assertThat(point).isGreaterThan(20);

@@ -1,7 +1,5 @@
 package dev.catamaran.registry.settings;
 
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 
@@ -15,11 +13,10 @@ public final class JobToken {
 
     private JobToken() {}
 
-    /** The token's file, for a process with these variables; empty if there surely is none. */
-    public static Optional<Path> file(Map<String, String> environment) {
+    /** Where a process with these variables finds the token, if its job has one. */
+    public static Optional<String> path(Map<String, String> environment) {
         return Optional.ofNullable(environment.get(ProcessSettings.VARIABLE))
                 .filter(settings -> !settings.isEmpty())
-                .map(settings -> Path.of(settings).resolveSibling(FILE))
-                .filter(file -> !Files.notExists(file));
+                .map(settings -> settings.substring(0, settings.lastIndexOf('/') + 1) + FILE);
     }
 }

@@ -10,6 +10,7 @@ import dev.catamaran.tool.live.admin.StatusText;
 import dev.catamaran.tool.live.nacos.LiveServer;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -80,7 +81,8 @@ public final class MemberOptions {
 
     /** A command in a member's container finds the token as that member does. */
     private static Optional<String> jobToken(CommandSpec verb) throws IOException {
-        Optional<Path> file = JobToken.file(System.getenv());
+        Optional<Path> file =
+                JobToken.path(System.getenv()).map(Path::of).filter(one -> !Files.notExists(one));
         return file.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Passwords("FROM", verb).token(file.get()));

@@ -295,7 +295,7 @@ public record UpgradeCheck(Observer observer, Platform platform) {
     }
 
     /** The packet filter must admit a server's peers, and knows them only by their addresses. */
-    private List<String> unfiltered(List<Client> clients) {
+    private List<String> unfiltered(List<Client> clients) throws InterruptedException {
         List<Client> local =
                 clients.stream()
                         .filter(client -> !client.grpc() && client.runsBeside(observer.addresses()))
@@ -305,7 +305,7 @@ public record UpgradeCheck(Observer observer, Platform platform) {
                         + " lists in the server's first seconds: %s.";
         return local.isEmpty()
                         || !observer.file().packetFilter()
-                        || observer.file().deployment().isEmpty()
+                        || !platform.inspector().traffic().obstacles().isEmpty()
                 ? List.of()
                 : List.of(
                         CheckResult.CALLERS

@@ -3,6 +3,9 @@ package dev.catamaran.tool.upgrade.kubernetes;
 import static dev.catamaran.tool.upgrade.kubernetes.PodTemplates.mount;
 
 import dev.catamaran.tool.job.Journal;
+import dev.catamaran.tool.upgrade.kubernetes.api.Json;
+import dev.catamaran.tool.upgrade.kubernetes.api.Kind;
+import dev.catamaran.tool.upgrade.kubernetes.api.ObjectNames;
 import dev.catamaran.tool.upgrade.process.Resources;
 import java.util.ArrayList;
 import java.util.List;

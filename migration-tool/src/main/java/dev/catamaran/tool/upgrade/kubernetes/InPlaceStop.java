@@ -1,5 +1,7 @@
 package dev.catamaran.tool.upgrade.kubernetes;
 
+import dev.catamaran.tool.upgrade.kubernetes.api.Json;
+import dev.catamaran.tool.upgrade.kubernetes.api.Kind;
 import java.io.IOException;
 import java.util.function.Consumer;
 import tools.jackson.databind.JsonNode;

@@ -3,6 +3,9 @@ package dev.catamaran.tool.upgrade.kubernetes;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.catamaran.tool.upgrade.file.Kubernetes;
+import dev.catamaran.tool.upgrade.kubernetes.api.Json;
+import dev.catamaran.tool.upgrade.kubernetes.api.Kind;
+import dev.catamaran.tool.upgrade.kubernetes.api.ObjectNames;
 import dev.catamaran.tool.upgrade.process.CommandProcess;
 import java.io.IOException;
 import java.time.Duration;

@@ -3,6 +3,8 @@ package dev.catamaran.tool.upgrade.kubernetes;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.catamaran.tool.upgrade.file.Kubernetes;
+import dev.catamaran.tool.upgrade.kubernetes.api.Json;
+import dev.catamaran.tool.upgrade.kubernetes.api.Kind;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.util.ArrayList;

@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade.kubernetes;
 
+import dev.catamaran.tool.upgrade.kubernetes.api.Json;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

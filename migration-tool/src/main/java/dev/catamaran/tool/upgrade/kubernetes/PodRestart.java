@@ -1,6 +1,7 @@
 package dev.catamaran.tool.upgrade.kubernetes;
 
 import dev.catamaran.tool.upgrade.file.Kubernetes;
+import dev.catamaran.tool.upgrade.kubernetes.api.Json;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;

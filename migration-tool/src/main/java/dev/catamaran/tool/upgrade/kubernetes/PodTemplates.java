@@ -13,10 +13,14 @@ import dev.catamaran.tool.upgrade.container.HealthCommand;
 import dev.catamaran.tool.upgrade.container.MountPoints;
 import dev.catamaran.tool.upgrade.file.Kubernetes;
 import dev.catamaran.tool.upgrade.file.Way;
+import dev.catamaran.tool.upgrade.kubernetes.api.Json;
+import dev.catamaran.tool.upgrade.kubernetes.api.ObjectNames;
+import dev.catamaran.tool.upgrade.kubernetes.api.QuotaRoom;
 import dev.catamaran.tool.upgrade.process.Resources;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -653,5 +657,26 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
 
     static String digest(JsonNode template) {
         return template.at("/metadata/annotations").path(DIGEST).asString("");
+    }
+
+    /** What a pod of the {@link #transitional transitional template} runs. */
+    enum ChosenServer {
+        NONE(0),
+        /**
+         * It closes its port and its raft at once, and then waits half a minute for idle threads.
+         */
+        NACOS1(3),
+        CATAMARAN(60);
+
+        /** How long it may take to end before it is killed. */
+        final int stopSeconds;
+
+        ChosenServer(int stopSeconds) {
+            this.stopSeconds = stopSeconds;
+        }
+
+        String key() {
+            return name().toLowerCase(Locale.ROOT);
+        }
     }
 }

@@ -1,6 +1,7 @@
 package dev.catamaran.tool.upgrade.kubernetes;
 
 import dev.catamaran.tool.upgrade.kubernetes.PodTemplates.WithSecret;
+import dev.catamaran.tool.upgrade.kubernetes.api.Json;
 import dev.catamaran.tool.upgrade.process.Resources;
 import java.util.List;
 import java.util.Map;

@@ -2,6 +2,8 @@ package dev.catamaran.tool.upgrade.kubernetes;
 
 import static dev.catamaran.tool.upgrade.kubernetes.Workload.add;
 
+import dev.catamaran.tool.upgrade.kubernetes.api.Json;
+import dev.catamaran.tool.upgrade.kubernetes.api.Kind;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

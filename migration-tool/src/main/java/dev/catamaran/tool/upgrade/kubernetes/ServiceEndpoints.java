@@ -1,6 +1,8 @@
 package dev.catamaran.tool.upgrade.kubernetes;
 
 import dev.catamaran.tool.upgrade.file.Kubernetes;
+import dev.catamaran.tool.upgrade.kubernetes.api.Json;
+import dev.catamaran.tool.upgrade.kubernetes.api.Kind;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;

@@ -1,6 +1,7 @@
 package dev.catamaran.tool.upgrade.kubernetes;
 
 import dev.catamaran.tool.upgrade.container.ContainerShell;
+import dev.catamaran.tool.upgrade.kubernetes.api.Json;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

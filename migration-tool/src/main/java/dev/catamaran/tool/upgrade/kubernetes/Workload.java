@@ -3,6 +3,8 @@ package dev.catamaran.tool.upgrade.kubernetes;
 import static dev.catamaran.tool.upgrade.container.ContainerShell.HOME;
 
 import dev.catamaran.tool.upgrade.container.Container;
+import dev.catamaran.tool.upgrade.kubernetes.api.Json;
+import dev.catamaran.tool.upgrade.kubernetes.api.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -2,6 +2,10 @@ package dev.catamaran.tool.upgrade.kubernetes;
 
 import static dev.catamaran.tool.upgrade.kubernetes.Workload.add;
 
+import dev.catamaran.tool.upgrade.kubernetes.PodTemplates.ChosenServer;
+import dev.catamaran.tool.upgrade.kubernetes.api.Json;
+import dev.catamaran.tool.upgrade.kubernetes.api.Kind;
+import dev.catamaran.tool.upgrade.kubernetes.api.ObjectNames;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,8 @@
 package dev.catamaran.tool.upgrade.kubernetes;
 
 import dev.catamaran.tool.upgrade.container.RaftIdentity;
+import dev.catamaran.tool.upgrade.kubernetes.api.Json;
+import dev.catamaran.tool.upgrade.kubernetes.api.Kind;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

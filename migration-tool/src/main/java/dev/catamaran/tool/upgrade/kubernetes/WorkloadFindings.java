@@ -4,6 +4,8 @@ import dev.catamaran.tool.release.UpgradePolicy;
 import dev.catamaran.tool.upgrade.container.ImageName;
 import dev.catamaran.tool.upgrade.container.MountPoints;
 import dev.catamaran.tool.upgrade.file.Kubernetes;
+import dev.catamaran.tool.upgrade.kubernetes.api.Json;
+import dev.catamaran.tool.upgrade.kubernetes.api.Kind;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import java.io.IOException;
 import java.util.ArrayList;

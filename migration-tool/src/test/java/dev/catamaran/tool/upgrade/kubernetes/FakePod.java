@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.catamaran.tool.upgrade.Setup;
 import dev.catamaran.tool.upgrade.container.FakeImages;
 import dev.catamaran.tool.upgrade.container.FakeVolume;
+import dev.catamaran.tool.upgrade.kubernetes.api.Json;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -6,6 +6,7 @@ import dev.catamaran.tool.companion.SettingsReport;
 import dev.catamaran.tool.upgrade.container.ContainerSettings;
 import dev.catamaran.tool.upgrade.file.Kubernetes;
 import dev.catamaran.tool.upgrade.file.TargetPlugins;
+import dev.catamaran.tool.upgrade.kubernetes.api.Json;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;

@@ -16,6 +16,8 @@ import dev.catamaran.tool.upgrade.container.FakeContainer;
 import dev.catamaran.tool.upgrade.driver.Driver;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.file.Way;
+import dev.catamaran.tool.upgrade.kubernetes.api.Json;
+import dev.catamaran.tool.upgrade.kubernetes.api.Kind;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import dev.catamaran.tool.upgrade.platform.Request;
 import dev.catamaran.tool.upgrade.platform.ServerRole;
@@ -36,6 +38,11 @@ class KubernetesScenarioTest extends ScenarioContract {
 
     private boolean handsOver;
     private KubernetesSetup setup;
+
+    KubernetesScenarioTest() {
+        // the simulated pods have no access log, which a roll to 3.2 asks for
+        accepted = Set.of("clients-cut-off");
+    }
 
     @Override
     protected String name() {
@@ -414,7 +421,8 @@ class KubernetesScenarioTest extends ScenarioContract {
     void aStagedUpgradeWithoutAPacketFilterNeedsConsent() throws Exception {
         Consumer<FakeKubernetes> noFilter = api -> api.allowsEphemeralContainers = false;
         assertThatThrownBy(() -> passesWith(noFilter, Way.STAGED, Direction.FORWARD))
-                .hasMessageContainingAll("the upgrade cannot begin", "pods/ephemeralcontainers");
+                .hasMessageContainingAll(
+                        "the upgrade cannot begin", "ephemeralcontainers", "enforce=privileged");
 
         accepted = Set.of(TrafficControl.NO_FILTER);
         passesWith(noFilter, Way.STAGED, Direction.FORWARD);

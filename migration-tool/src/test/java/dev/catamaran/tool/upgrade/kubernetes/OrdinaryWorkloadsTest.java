@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.catamaran.tool.upgrade.container.FakeContainer;
 import dev.catamaran.tool.upgrade.container.RaftIdentity;
+import dev.catamaran.tool.upgrade.kubernetes.api.Json;
+import dev.catamaran.tool.upgrade.kubernetes.api.QuotaRoom;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -3,6 +3,7 @@ package dev.catamaran.tool.upgrade.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.catamaran.tool.upgrade.file.TargetPlugins;
+import dev.catamaran.tool.upgrade.kubernetes.api.Json;
 import java.io.ByteArrayOutputStream;
 import java.util.Base64;
 import java.util.List;

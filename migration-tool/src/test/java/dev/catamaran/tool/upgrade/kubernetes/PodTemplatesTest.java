@@ -9,6 +9,7 @@ import static dev.catamaran.tool.upgrade.kubernetes.Fixtures.templates;
 import static dev.catamaran.tool.upgrade.kubernetes.Fixtures.yaml;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.catamaran.tool.upgrade.kubernetes.api.Json;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.catamaran.tool.upgrade.TrafficControl.Access;
+import dev.catamaran.tool.upgrade.kubernetes.api.Json;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;

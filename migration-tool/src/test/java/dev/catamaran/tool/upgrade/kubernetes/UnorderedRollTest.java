@@ -6,6 +6,7 @@ import dev.catamaran.tool.upgrade.Scenario;
 import dev.catamaran.tool.upgrade.Scenario.Direction;
 import dev.catamaran.tool.upgrade.ScenarioRun;
 import dev.catamaran.tool.upgrade.file.Way;
+import dev.catamaran.tool.upgrade.kubernetes.api.Json;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;

@@ -15,6 +15,7 @@ import dev.catamaran.tool.upgrade.Observer;
 import dev.catamaran.tool.upgrade.Platform;
 import dev.catamaran.tool.upgrade.Simulation;
 import dev.catamaran.tool.upgrade.StepFailedException;
+import dev.catamaran.tool.upgrade.TrafficControl;
 import dev.catamaran.tool.upgrade.driver.Driver;
 import dev.catamaran.tool.upgrade.driver.Driver.Outcome;
 import dev.catamaran.tool.upgrade.file.CommandName;
@@ -22,6 +23,7 @@ import dev.catamaran.tool.upgrade.file.UpgradeFile;
 import dev.catamaran.tool.upgrade.file.UpgradeFileReader;
 import dev.catamaran.tool.upgrade.plan.Step;
 import dev.catamaran.tool.upgrade.platform.Cleanup;
+import dev.catamaran.tool.upgrade.platform.Cleanup.Leftover;
 import dev.catamaran.tool.upgrade.platform.JobFolders;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,7 +71,9 @@ class UpgradeJobTest {
                                                                         runner,
                                                                         Set.of()))
                                                 : Optional.empty())
-                                .upgrade((name, address, step) -> {}, Set.of()),
+                                .upgrade(
+                                        (name, address, step) -> {},
+                                        Set.of(TrafficControl.NO_FILTER)),
                         jobFolder -> runner,
                         new Driver.Options(
                                 Optional.of(until),
@@ -164,7 +168,9 @@ class UpgradeJobTest {
                             journal,
                             unfinished,
                             job.admission(unfinished, Optional.empty())
-                                    .upgrade((name, address, step) -> {}, Set.of()),
+                                    .upgrade(
+                                            (name, address, step) -> {},
+                                            Set.of(TrafficControl.NO_FILTER)),
                             jobFolder -> commands,
                             new Driver.Options(
                                     Optional.empty(),

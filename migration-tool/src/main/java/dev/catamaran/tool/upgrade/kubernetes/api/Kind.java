@@ -1,10 +1,10 @@
-package dev.catamaran.tool.upgrade.kubernetes;
+package dev.catamaran.tool.upgrade.kubernetes.api;
 
 import dev.catamaran.tool.upgrade.file.Kubernetes;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The kinds of object that the upgrade reads or writes. */
-enum Kind {
+public enum Kind {
     POD("Pod", "v1", "pods"),
     SERVICE("Service", "v1", "services"),
     SECRET("Secret", "v1", "secrets"),
@@ -21,9 +21,9 @@ enum Kind {
     ROLE("Role", "rbac.authorization.k8s.io/v1", "roles"),
     ROLE_BINDING("RoleBinding", "rbac.authorization.k8s.io/v1", "rolebindings");
 
-    final String title;
-    final String apiVersion;
-    final String resource;
+    public final String title;
+    public final String apiVersion;
+    public final String resource;
 
     Kind(String title, String apiVersion, String resource) {
         this.title = title;
@@ -31,23 +31,23 @@ enum Kind {
         this.resource = resource;
     }
 
-    static Kind of(Kubernetes target) {
+    public static Kind of(Kubernetes target) {
         return target.isDeployment() ? DEPLOYMENT : STATEFUL_SET;
     }
 
-    String group() {
+    public String group() {
         return apiVersion.replaceFirst("/?v1$", "");
     }
 
     /** The API's path of an object; of the list if the name is empty or a query. */
-    String path(String namespace, String name) {
+    public String path(String namespace, String name) {
         String root = group().isEmpty() ? "api" : "apis";
         String rest = name.isEmpty() || name.startsWith("?") ? name : "/" + name;
         return "/%s/%s/namespaces/%s/%s%s".formatted(root, apiVersion, namespace, resource, rest);
     }
 
     /** An object with nothing but its name. */
-    ObjectNode named(String name) {
+    public ObjectNode named(String name) {
         ObjectNode object = Json.object().put("apiVersion", apiVersion).put("kind", title);
         object.putObject("metadata").put("name", name);
         return object;

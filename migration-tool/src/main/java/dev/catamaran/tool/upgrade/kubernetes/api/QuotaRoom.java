@@ -1,4 +1,4 @@
-package dev.catamaran.tool.upgrade.kubernetes;
+package dev.catamaran.tool.upgrade.kubernetes.api;
 
 import dev.catamaran.tool.upgrade.plan.Finding;
 import java.util.ArrayList;
@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 
 /** Decides whether a namespace's quotas have room for the pods of an upgrade. Pure. */
-final class QuotaRoom {
+public final class QuotaRoom {
     private static final Pattern QUANTITY = Pattern.compile("(.*?)(m|[kKMGTP]i?)?");
 
     private QuotaRoom() {}
@@ -24,7 +24,7 @@ final class QuotaRoom {
      * @param need how much more than now the pods take at most, of a resource such as {@code
      *     limits.cpu}
      */
-    static List<Finding> shortages(List<JsonNode> quotas, ToDoubleFunction<String> need) {
+    public static List<Finding> shortages(List<JsonNode> quotas, ToDoubleFunction<String> need) {
         List<Finding> findings = new ArrayList<>();
         for (JsonNode quota : quotas) {
             if (quota.path("spec").has("scopes") || quota.path("spec").has("scopeSelector")) {
@@ -49,7 +49,7 @@ final class QuotaRoom {
     }
 
     /** How much of a quota's resource a pod takes. */
-    static double use(JsonNode pod, String resource) {
+    public static double use(JsonNode pod, String resource) {
         if (resource.matches("(count/)?pods")) {
             return 1;
         }
@@ -62,7 +62,7 @@ final class QuotaRoom {
     }
 
     /** A container's limit or request of cpu or memory. A missing request defaults to the limit. */
-    static double use(JsonNode container, String name, boolean limit) {
+    public static double use(JsonNode container, String name, boolean limit) {
         JsonNode request = container.at("/resources/requests").path(name);
         return amount(
                 limit || request.isMissingNode()
@@ -71,7 +71,7 @@ final class QuotaRoom {
     }
 
     /** An amount of cpu or memory, as a pod names it. */
-    static String quantity(String name, double amount) {
+    public static String quantity(String name, double amount) {
         return name.equals("cpu") || amount % (1 << 20) == 0
                 ? text(name, amount)
                 : Long.toString(Math.round(amount));

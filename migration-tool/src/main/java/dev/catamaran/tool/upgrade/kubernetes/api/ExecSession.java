@@ -1,4 +1,4 @@
-package dev.catamaran.tool.upgrade.kubernetes;
+package dev.catamaran.tool.upgrade.kubernetes.api;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /** One command in a container, over a WebSocket. The first byte of a message names its stream. */
-final class ExecSession implements WebSocket.Listener {
+public final class ExecSession implements WebSocket.Listener {
 
     private static final int STDIN = 0;
     private static final int STDOUT = 1;
@@ -39,13 +39,13 @@ final class ExecSession implements WebSocket.Listener {
     private final CompletableFuture<Boolean> closed = new CompletableFuture<>();
     private int stream = BETWEEN_MESSAGES;
 
-    ExecSession(OutputStream out, Duration limit) {
+    public ExecSession(OutputStream out, Duration limit) {
         this.limit = limit;
         this.out = out;
     }
 
     /** Returns only if the command has ended with exit code 0. */
-    void run(WebSocket.Builder builder, URI uri, Optional<Path> input)
+    public void run(WebSocket.Builder builder, URI uri, Optional<Path> input)
             throws IOException, InterruptedException {
         try {
             WebSocket socket =

@@ -1,4 +1,4 @@
-package dev.catamaran.tool.upgrade.kubernetes;
+package dev.catamaran.tool.upgrade.kubernetes.api;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -16,28 +16,28 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Reads and builds the JSON of Kubernetes objects. */
-final class Json {
+public final class Json {
 
     private Json() {}
 
-    static ObjectNode object() {
+    public static ObjectNode object() {
         return JsonMapper.shared().createObjectNode();
     }
 
     /** The JSON of maps, lists and plain values. */
-    static JsonNode of(Object value) {
+    public static JsonNode of(Object value) {
         return JsonMapper.shared().valueToTree(value);
     }
 
     /** The text with sorted keys, since the order of {@code Map.of} differs between processes. */
-    static String canonical(JsonNode node) {
+    public static String canonical(JsonNode node) {
         return JsonMapper.shared()
                 .writer(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
                 .writeValueAsString(JsonMapper.shared().treeToValue(node, Object.class));
     }
 
     /** The parser's message could quote a secret. */
-    static JsonNode parse(String text) throws IOException {
+    public static JsonNode parse(String text) throws IOException {
         try {
             return JsonMapper.shared().readTree(text);
         } catch (JacksonException e) {
@@ -45,25 +45,25 @@ final class Json {
         }
     }
 
-    static String text(JsonNode node, String pointer) {
+    public static String text(JsonNode node, String pointer) {
         return node.at(pointer).asString("");
     }
 
-    static String name(JsonNode object) {
+    public static String name(JsonNode object) {
         return text(object, "/metadata/name");
     }
 
-    static List<JsonNode> list(JsonNode node, String pointer) {
+    public static List<JsonNode> list(JsonNode node, String pointer) {
         return node.at(pointer).valueStream().toList();
     }
 
     /** The {@code name} of each entry of a list. */
-    static List<String> names(JsonNode node, String pointer) {
+    public static List<String> names(JsonNode node, String pointer) {
         return node.at(pointer).valueStream().map(entry -> text(entry, "/name")).toList();
     }
 
     /** The entry of a list with this {@code name}; a missing node if there is none. */
-    static JsonNode named(JsonNode list, String name) {
+    public static JsonNode named(JsonNode list, String name) {
         return list.valueStream()
                 .filter(entry -> text(entry, "/name").equals(name))
                 .findFirst()
@@ -71,29 +71,29 @@ final class Json {
     }
 
     /** A container of a pod or template; a missing node if there is none. */
-    static JsonNode container(JsonNode pod, String name) {
+    public static JsonNode container(JsonNode pod, String name) {
         return named(pod.at("/spec/containers"), name);
     }
 
     /** Appends an entry with this {@code name} to a list, which may be missing. */
-    static ObjectNode addNamed(ObjectNode parent, String list, String name) {
+    public static ObjectNode addNamed(ObjectNode parent, String list, String name) {
         return parent.withArrayProperty(list).addObject().put("name", name);
     }
 
-    static void remove(ObjectNode parent, String list, Predicate<JsonNode> unwanted) {
+    public static void remove(ObjectNode parent, String list, Predicate<JsonNode> unwanted) {
         if (parent.get(list) instanceof ArrayNode entries) {
             entries.removeIf(unwanted);
         }
     }
 
     /** Whether a condition is true whose type matches this pattern. */
-    static boolean hasCondition(JsonNode object, String type) {
+    public static boolean hasCondition(JsonNode object, String type) {
         return list(object, "/status/conditions").stream()
                 .filter(one -> text(one, "/type").matches(type))
                 .anyMatch(one -> text(one, "/status").equals("True"));
     }
 
-    static ObjectNode secret(String name, Map<String, String> values) {
+    public static ObjectNode secret(String name, Map<String, String> values) {
         ObjectNode secret = Kind.SECRET.named(name);
         ObjectNode data = secret.putObject("data");
         Base64.Encoder base64 = Base64.getEncoder();
@@ -103,11 +103,11 @@ final class Json {
     }
 
     /** A container's command or variable, in which Kubernetes must expand nothing. */
-    static String literal(String text) {
+    public static String literal(String text) {
         return text.replace("$", "$$");
     }
 
-    static ObjectNode pod(String name, JsonNode template) {
+    public static ObjectNode pod(String name, JsonNode template) {
         ObjectNode pod = Kind.POD.named(name).set("spec", template.path("spec").deepCopy());
         if (template.path("metadata").deepCopy() instanceof ObjectNode metadata) {
             pod.withObject("/metadata").setAll(metadata.retain("labels", "annotations"));
