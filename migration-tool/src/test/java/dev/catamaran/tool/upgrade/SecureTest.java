@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class SecureTest {
-    private static final Map<String, String> STOCK =
+    static final Map<String, String> STOCK =
             Map.of(TOKEN_SECRET, PUBLISHED, IDENTITY, PUBLISHED, TRUSTED_AGENT, "true");
 
     private static Simulation cluster(boolean inContainers, Map<String, String> unsafe) {

@@ -136,7 +136,9 @@ class TakeOverTest {
                 .as(wanted.message())
                 .isIn(Outcome.UPGRADED, Outcome.ROLLED_BACK, Outcome.RESTARTED, Outcome.UNDONE);
         List<String> differences = new ArrayList<>();
-        int start = Math.floorMod(Integer.getInteger("scenario.seed", 0) + job.ordinal(), STRIDE);
+        int start =
+                Math.floorMod(
+                        Integer.getInteger("scenario.seed", 0) + job.name().hashCode(), STRIDE);
         for (int point = start; differences.size() < 5; point += STRIDE) {
             Simulation first = clusters.get();
             if (!first.isKilledAt(point, () -> job.run(first))) {

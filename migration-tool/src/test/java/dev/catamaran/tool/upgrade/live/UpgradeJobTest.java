@@ -82,7 +82,7 @@ class UpgradeJobTest {
                                 any -> true,
                                 "anna",
                                 "here",
-                                Set.of(),
+                                Set.of(TrafficControl.NO_FILTER),
                                 step -> false,
                                 false));
     }
@@ -121,7 +121,7 @@ class UpgradeJobTest {
             assertThat(journal.steps(done.job())).hasSize(16).allMatch(step -> step.endedMs() > 0);
             assertThat(done.report().orElseThrow())
                     .content()
-                    .contains("Upgraded", "catamaran 1", "&lt;script&gt;said the node", "0 removed")
+                    .contains("Upgraded", "catamaran 1", "&lt;script&gt;said the node", "removed 0")
                     .doesNotContain("<script");
         }
     }
@@ -179,7 +179,7 @@ class UpgradeJobTest {
                                     any -> true,
                                     "anna",
                                     "here",
-                                    Set.of(),
+                                    Set.of(TrafficControl.NO_FILTER),
                                     step -> false,
                                     false));
 
