@@ -43,7 +43,7 @@ jobs:
           sudo install -d -o "$USER" "$SUPPLIES"
           cd "$SUPPLIES"
           # release/check always needs an archive of 2.5
-          grep -oE '[0-9]+(\.[0-9]+){2,}' <<<"2.5.2,$from,$rest" | sort -u | while read -r version; do
+          grep -oE '[0-9]+(\.[0-9]+){2,}' <<<"2.5.5,$from,$rest" | sort -u | while read -r version; do
             curl -fsSLO --retry 3 "https://github.com/alibaba/nacos/releases/download/$version/nacos-server-$version.tar.gz"
           done
           if [[ $setup != hosts-* ]]; then

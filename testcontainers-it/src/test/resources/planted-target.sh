@@ -63,7 +63,7 @@ prove() {
     catamaran/bin/catamaran upgrade upgrade.yaml --yes --until prove "$@" 2>&1 || code=$?
     echo "exit code $code"
 }
-catamaran/bin/catamaran upgrade init --member 127.0.0.1:8848 --ssh "$(id -un)" --nacos2 target.tar.gz
+catamaran/bin/catamaran upgrade init --member 127.0.0.1:8848 --ssh "$(id -un)" --to target.tar.gz
 prove >planted.log
 pgrep -f "nacos.home=$PWD/nacos " >pid-after
 cp "$3" target.tar.gz

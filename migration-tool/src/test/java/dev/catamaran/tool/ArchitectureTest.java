@@ -1,7 +1,10 @@
 package dev.catamaran.tool;
 
+import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
+import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -22,6 +25,7 @@ import dev.catamaran.tool.live.nacos.ServerApi;
 import dev.catamaran.tool.live.nacos.ServerCall;
 import dev.catamaran.tool.migrate.Holdable;
 import dev.catamaran.tool.migrate.ParameterCheck;
+import dev.catamaran.tool.release.Strategy;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -94,7 +98,15 @@ class ArchitectureTest {
             noClasses()
                     .that()
                     .resideInAnyPackage(
-                            packages("upgrade.driver", "upgrade.restart", "upgrade.gate"))
+                            packages(
+                                    "upgrade.driver",
+                                    "upgrade.procedure",
+                                    "upgrade.task",
+                                    "upgrade.check",
+                                    "upgrade.route",
+                                    "upgrade.hold",
+                                    "upgrade.restart",
+                                    "upgrade.gate"))
                     .should()
                     .dependOnClassesThat()
                     .resideInAnyPackage(
@@ -108,6 +120,20 @@ class ArchitectureTest {
                                     "upgrade.process",
                                     "upgrade.traffic",
                                     "upgrade.live"));
+
+    /** Other code asks a {@code Replacement} what it needs to know, or leaves it to a procedure. */
+    @ArchTest
+    static final ArchRule FEW_PACKAGES_KNOW_THE_STRATEGIES =
+            noClasses()
+                    .that()
+                    .resideOutsideOfPackages(
+                            packages(
+                                    "upgrade.route",
+                                    "upgrade.procedure",
+                                    "upgrade.file",
+                                    "release"))
+                    .should()
+                    .accessFieldWhere(target(owner(type(Strategy.class))));
 
     private static String[] packages(String... names) {
         return Stream.of(names)

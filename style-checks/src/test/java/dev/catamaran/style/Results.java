@@ -84,15 +84,11 @@ record Results(Map<String, Map<String, String>> scenarios, Map<String, Map<Strin
     private List<String> cells(String id) {
         Map<String, String> scenario = scenarios.get(id);
         Map<String, String> run = runs.get(id);
-        String then = scenario.get("then");
+
         String plain = run.get("plain_outage_s");
         return List.of(
                 "`" + id + "`",
-                "%s to %s, %s"
-                        .formatted(
-                                scenario.get("from"),
-                                then.isEmpty() ? scenario.get("to") : then,
-                                scenario.get("way")),
+                run.get("releases") + ", " + scenario.get("way"),
                 run.get("commit"),
                 verdict(id),
                 run.get("writes_lost") + " of " + run.get("writes"),

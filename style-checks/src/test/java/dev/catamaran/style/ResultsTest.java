@@ -22,7 +22,7 @@ class ResultsTest {
                     "c,docker,rolling,rollback,2.2.3,2.5.2,3.2.2");
 
     private static final String COLUMNS =
-            "id,verdict,commit,writes,writes_lost,missed_instance_seconds,failed_calls,slowest_call_s,write_outage_s,plain_outage_s";
+            "id,verdict,commit,writes,writes_lost,missed_instance_seconds,failed_calls,slowest_call_s,write_outage_s,plain_outage_s,releases";
 
     @Test
     void theManualHasTheCurrentTables() throws IOException {
@@ -99,7 +99,12 @@ class ResultsTest {
                 SCENARIOS,
                 Stream.concat(
                                 Stream.of(COLUMNS),
-                                Stream.of(runs).map(run -> run + ",c0ffee,9,0,1.5,2,3.0,26.0,18.2"))
+                                Stream.of(runs)
+                                        .map(
+                                                run ->
+                                                        run
+                                                                + ",c0ffee,9,0,1.5,2,3.0,26.0,18.2,2.2.3"
+                                                                + " to 3.2.2"))
                         .toList());
     }
 }

@@ -9,41 +9,27 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Assumptions;
 
-/** The released commits. Each is built from this repository's history, once for each checkout. */
-public enum ReleasedBuild {
-    FIRST("afc42f01", "catamaran.it.released"),
-    SECOND("6cde4387", "catamaran.it.released-6cde4387"),
-    THIRD("0237179a", "catamaran.it.released-0237179a"),
-    FOURTH("6ca8d78d", "catamaran.it.released-6ca8d78d"),
-    FIFTH("e0b2b272", "catamaran.it.released-e0b2b272"),
-    SIXTH("a855452c", "catamaran.it.released-a855452c");
+/** The last release, which is built from this repository's history, once for each checkout. */
+public final class ReleasedBuild {
+
+    private static final String COMMIT = "7eb473dd";
+
+    /** System property: a built checkout of the commit, to be used instead. */
+    private static final String PROPERTY = "catamaran.it.released";
 
     private static final long LIMIT_MINUTES = 30;
 
-    private final String commit;
-
-    /** System property: a built checkout of the commit, to be used instead. */
-    private final String property;
-
-    ReleasedBuild(String commit, String property) {
-        this.commit = commit;
-        this.property = property;
-    }
-
-    @Override
-    public String toString() {
-        return commit;
-    }
+    private ReleasedBuild() {}
 
     /** The released build; aborts the test in a clone that lacks the commit. */
-    Distribution get() throws IOException, InterruptedException {
-        Witness.part("catamaran " + commit);
-        String given = System.getProperty(property, "");
+    static Distribution get() throws IOException, InterruptedException {
+        Witness.part("catamaran " + COMMIT);
+        String given = System.getProperty(PROPERTY, "");
         if (!given.isEmpty()) {
             return Distribution.at(Path.of(given));
         }
         Path checkout =
-                Files.createDirectories(Path.of("target/released-" + commit).toAbsolutePath());
+                Files.createDirectories(Path.of("target/released-" + COMMIT).toAbsolutePath());
         Path built = checkout.resolve("built");
         if (!Files.exists(built)) {
             build(checkout);
@@ -53,20 +39,20 @@ public enum ReleasedBuild {
     }
 
     /** The root of its built checkout. */
-    public Path checkout() throws IOException, InterruptedException {
+    public static Path checkout() throws IOException, InterruptedException {
         return get().root();
     }
 
-    private void build(Path checkout) throws IOException, InterruptedException {
-        Path log = checkout.resolveSibling("released-" + commit + ".log");
+    private static void build(Path checkout) throws IOException, InterruptedException {
+        Path log = checkout.resolveSibling("released-" + COMMIT + ".log");
         // a tar file keeps the modes of the scripts, which the release's image needs
-        Path tar = checkout.resolveSibling("released-" + commit + ".tar");
+        Path tar = checkout.resolveSibling("released-" + COMMIT + ".tar");
         try {
-            run(Distribution.here().root(), log, "git", "archive", "--output=" + tar, commit);
+            run(Distribution.here().root(), log, "git", "archive", "--output=" + tar, COMMIT);
         } catch (IOException e) {
             String reason =
                     "git cannot read commit %s; run git fetch --unshallow or set -D%s: %s"
-                            .formatted(commit, property, e.getMessage());
+                            .formatted(COMMIT, PROPERTY, e.getMessage());
             System.err.println("NOT RUN, " + reason);
             Assumptions.abort(reason);
         }

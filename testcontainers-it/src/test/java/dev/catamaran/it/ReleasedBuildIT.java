@@ -24,14 +24,14 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Today's build runs beside each released one and keeps its interface. Additions are allowed. */
+/** Today's build runs beside the last release and keeps its interface. Additions are allowed. */
 @InSuite(Suite.RELEASED_INTERFACE)
 @Tag("full")
 class ReleasedBuildIT {
@@ -45,10 +45,9 @@ class ReleasedBuildIT {
 
     @TempDir Path folder;
 
-    @ParameterizedTest
-    @EnumSource
-    void aReleasedMemberAndTwoOfTodayLoseNothingInAnyPhase(ReleasedBuild release) throws Exception {
-        CatamaranServer released = new CatamaranServer(release.get().server(), List.of());
+    @Test
+    void aReleasedMemberAndTwoOfTodayLoseNothingInAnyPhase() throws Exception {
+        CatamaranServer released = new CatamaranServer(ReleasedBuild.get().server(), List.of());
         CatamaranServer today = new CatamaranServer(Distribution.here().server(), List.of());
         try (ServerCluster cluster = ClusterPlan.of(List.of(released, today, today)).prepare();
                 MemberApi api = new MemberApi();
@@ -95,17 +94,17 @@ class ReleasedBuildIT {
                                         .contains("\"code\":200"));
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void everythingThatTheReleasedBuildDeclaresIsStillDeclared(ReleasedBuild release)
-            throws Exception {
-        try (DeclaredInterface released = new DeclaredInterface(release.get());
+    @Test
+    void everythingThatTheReleasedBuildDeclaresIsStillDeclared() throws Exception {
+        try (DeclaredInterface released = new DeclaredInterface(ReleasedBuild.get());
                 DeclaredInterface today = new DeclaredInterface(Distribution.here())) {
             SoftAssertions all = new SoftAssertions();
             all.assertThat(missing(released.publicTypes(), today.publicTypes())).isEmpty();
             all.assertThat(missing(released.mainClasses(), today.mainClasses())).isEmpty();
             all.assertThat(missing(released.routes(), today.routes())).isEmpty();
-            all.assertThat(missing(released.verbsAndFlags(), today.verbsAndFlags())).isEmpty();
+            all.assertThat(missing(released.verbsAndFlags(), today.verbsAndFlags()))
+                    .as("the changelog names the flags that are gone")
+                    .allMatch(flag -> flag.matches(".*init.*--nacos2(-image)?"));
             all.assertThat(missing(released.settings(), today.settings())).isEmpty();
             all.assertThat(missing(released.metrics(), today.metrics())).isEmpty();
             all.assertAll();
@@ -114,23 +113,9 @@ class ReleasedBuildIT {
 
     /** Both builds run on the same stored home, one after the other. */
     @ParameterizedTest
-    @CsvSource({
-        "FIRST, LEGACY",
-        "FIRST, JRAFT",
-        "SECOND, LEGACY",
-        "SECOND, JRAFT",
-        "THIRD, LEGACY",
-        "THIRD, JRAFT",
-        "FOURTH, LEGACY",
-        "FOURTH, JRAFT",
-        "FIFTH, LEGACY",
-        "FIFTH, JRAFT",
-        "SIXTH, LEGACY",
-        "SIXTH, JRAFT"
-    })
-    void everyGetRouteKeepsItsStatusFieldsAndMetrics(ReleasedBuild release, Home home)
-            throws Exception {
-        Distribution released = release.get();
+    @EnumSource
+    void everyGetRouteKeepsItsStatusFieldsAndMetrics(Home home) throws Exception {
+        Distribution released = ReleasedBuild.get();
         List<String> paths;
         try (DeclaredInterface declared = new DeclaredInterface(released)) {
             paths =
@@ -195,24 +180,21 @@ class ReleasedBuildIT {
                         .toList());
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void theToolKeepsItsExitCodesAndJsonFields(ReleasedBuild release) throws Exception {
-        assertThat(missing(outputs(release.get(), "a"), outputs(Distribution.here(), "b")))
+    @Test
+    void theToolKeepsItsExitCodesAndJsonFields() throws Exception {
+        assertThat(missing(outputs(ReleasedBuild.get(), "a"), outputs(Distribution.here(), "b")))
                 .isEmpty();
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void theToolOpensTheExportBackupAndJournalOfAReleasedTool(ReleasedBuild release)
-            throws Exception {
+    @Test
+    void theToolOpensTheExportBackupAndJournalOfAReleasedTool() throws Exception {
         StoredFiles stored = unpack("stored");
         String home = stored.path("jraft");
         String export = folder.resolve("export.jsonl").toString();
         String backups = folder.resolve("backups").toString();
         String restored = folder.resolve("restored").toString();
         String journal = "--journal=" + folder.resolve("journal");
-        Distribution released = release.get();
+        Distribution released = ReleasedBuild.get();
         tool(released, "export", "--from", home, "--out", export);
         tool(released, "backup", home, "--to", backups, journal);
         String jobs = tool(released, "jobs", "export", journal);

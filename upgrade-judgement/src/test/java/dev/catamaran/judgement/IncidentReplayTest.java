@@ -11,7 +11,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /**
- * What happened to people (incidents 1 to 4 of docs/tool/explain.md), as a history of what the
+ * What happened to people (incidents 1 to 4 of docs/tool/diagnose.md), as a history of what the
  * deciding member sees, under the boldest policies.
  */
 class IncidentReplayTest {

@@ -6,7 +6,7 @@ import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.registry.settings.NacosProperties;
 import dev.catamaran.registry.settings.ProcessSettings;
 import dev.catamaran.tool.companion.Setting.Fate;
-import dev.catamaran.tool.release.NacosReleases;
+import dev.catamaran.tool.release.Trait;
 import dev.catamaran.tool.schema.DatabaseSettings;
 import java.util.ArrayList;
 import java.util.List;
@@ -173,7 +173,7 @@ final class CarriedSettings {
         }
         if (database.process()
                 .flatMap(read -> MemberVersion.parse(read.version()))
-                .filter(NacosReleases::isNacos3)
+                .filter(Trait.NACOS_3)
                 .isPresent()) {
             Nacos3Settings.keepAccess(properties, member);
         }

@@ -10,6 +10,7 @@ import dev.catamaran.registry.settings.NacosProperties;
 import dev.catamaran.registry.settings.ProcessSettings;
 import dev.catamaran.tool.jdbc.SessionTimeZone;
 import dev.catamaran.tool.model.Refusal;
+import dev.catamaran.tool.release.Trait;
 import dev.catamaran.tool.release.UpgradePolicy;
 import dev.catamaran.tool.schema.DatabaseSettings;
 import java.time.ZoneId;
@@ -152,7 +153,7 @@ final class CompanionSettings {
         all.put("server.tomcat.accesslog.enabled", "false");
         // from 2.3 on, Nacos would refuse long metadata and data ids beyond ASCII, which 1.x takes
         if (database.process()
-                .filter(read -> read.version().matches("(2\\.[3-9]|3)\\..*"))
+                .filter(read -> Trait.CHECKS_PARAMETERS.test(read.version()))
                 .isEmpty()) {
             all.putIfAbsent("nacos.core.param.check.enabled", "false");
         }
@@ -165,7 +166,9 @@ final class CompanionSettings {
             all.putIfAbsent("nacos.core.protocol.distro.data.load.retryDelayMs", "1000");
         }
         // Nacos 2.0 turns the metrics route on inside its jar
-        if (database.process().filter(read -> read.version().startsWith("2.0.")).isPresent()) {
+        if (database.process()
+                .filter(read -> Trait.EXPOSES_METRICS_BY_DEFAULT.test(read.version()))
+                .isPresent()) {
             all.putIfAbsent("management.endpoints.web.exposure.include", "prometheus,health");
         }
         all.put("nacos.core.member.lookup.type", "file");
@@ -325,11 +328,11 @@ final class CompanionSettings {
      */
     private Optional<String> forNextServers(String secret) {
         String version = database.process().map(ProcessSettings::version).orElse("");
-        if (!version.matches("2\\.[0-2]\\..*")) {
+        if (!Trait.MAY_ROLL_THROUGH_RAW_SECRETS.test(version)) {
             return asBase64(secret);
         }
         Optional<byte[]> key =
-                version.matches("2\\.2\\.[1-9].*")
+                Trait.TAKES_RAW_SECRETS.test(version)
                         ? Optional.of(strictly(secret))
                         : asBase64(secret).map(CompanionSettings::leniently);
         return key.filter(bytes -> bytes.length >= MIN_KEY_BYTES)

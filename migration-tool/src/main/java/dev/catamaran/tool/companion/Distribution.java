@@ -3,6 +3,7 @@ package dev.catamaran.tool.companion;
 import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.tool.home.ServerJar;
 import dev.catamaran.tool.model.Refusal;
+import dev.catamaran.tool.release.Trait;
 import dev.catamaran.tool.schema.DatabaseSettings;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -49,23 +50,19 @@ record Distribution(Path folder, MemberVersion version, Map<String, String> sett
                                                      + " Nacos version. Unpack the distribution"
                                                      + " again.")
                                                         .formatted(folder.resolve(JAR))));
-        if (!direct && isBefore(version, "2.3.0")) {
+        if (!direct && !Trait.RUNS_CONFIG_ALONE.test(version)) {
             throw new Refusal(
                     ("%s is Nacos %s, which starts naming and its raft even in config"
                                     + " mode. Use a distribution from 2.3 to 2.5.")
                             .formatted(folder, version));
         }
-        if (!direct && !isBefore(version, "3.0.0")) {
+        if (!direct && Trait.NACOS_3.test(version)) {
             throw new Refusal(
                     ("%s is Nacos %s, which rewrites the default namespace in the database"
                                     + " when it starts. Use a distribution from 2.3 to 2.5.")
                             .formatted(folder, version));
         }
         return new Distribution(folder.toRealPath(), version, DatabaseSettings.entries(settings));
-    }
-
-    private static boolean isBefore(MemberVersion version, String other) {
-        return version.compareTo(MemberVersion.parse(other).orElseThrow()) < 0;
     }
 
     /** The arguments that start this distribution in config mode on another home. No secrets. */

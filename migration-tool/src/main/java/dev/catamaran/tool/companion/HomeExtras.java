@@ -7,29 +7,15 @@ import dev.catamaran.registry.settings.NacosProperties;
 import dev.catamaran.registry.settings.SavedText;
 import dev.catamaran.tool.home.DurableFiles;
 import dev.catamaran.tool.home.TreeManifest;
+import dev.catamaran.tool.release.NacosReleases;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 
 /** The log configuration of a home. The next servers get their own release's in its place. */
 final class HomeExtras {
-
-    /** The start of the SHA-256, without white space, of each file that 1.3.0 to 3.2.2 shipped. */
-    private static final Set<String> STOCK_LOG_CONFIGURATIONS =
-            Set.of(
-                    "1878b57a443545a1",
-                    "f65655bf9d1c961e",
-                    "4c7585d525b8e615",
-                    "7ed1c8996258c54b",
-                    "7cf0f8ae04f12c11",
-                    "4169c5d82081fa6d",
-                    "55e767c1fe40e16c",
-                    "b4d324d3f5f69cab",
-                    "1d9c12bc84b767e8",
-                    "e10c35ca90389c3c");
 
     private static final String KEY = "conf/nacos-logback.xml";
     private static final String END = "</configuration>";
@@ -59,7 +45,7 @@ final class HomeExtras {
         Path file = home.resolve(logConfiguration(settings, KEY));
         if (Files.isRegularFile(file)) {
             fates.add(
-                    STOCK_LOG_CONFIGURATIONS.contains(digest(Files.readAllBytes(file)))
+                    NacosReleases.isStockFile(KEY, digest(Files.readAllBytes(file)))
                             ? Setting.unnecessary(KEY, file.toString(), "it is the stock file")
                             : Setting.lost(
                                     KEY,

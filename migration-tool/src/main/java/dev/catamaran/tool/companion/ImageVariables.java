@@ -5,7 +5,7 @@ import dev.catamaran.registry.settings.NacosProperties;
 import dev.catamaran.registry.settings.ProcessSettings;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.model.Refusal;
-import dev.catamaran.tool.release.NacosReleases;
+import dev.catamaran.tool.release.Trait;
 import dev.catamaran.tool.schema.DatabaseSettings;
 import java.util.List;
 import java.util.Map;
@@ -98,11 +98,9 @@ public final class ImageVariables {
             ProcessSettings process, String release, Optional<String> seed, List<String> mounts) {
         this.mounted = new MountedSettings(process, mounts);
         this.seed = seed;
-        this.nacos3 = MemberVersion.parse(release).filter(NacosReleases::isNacos3).isPresent();
+        this.nacos3 = MemberVersion.parse(release).filter(Trait.NACOS_3).isPresent();
         this.ignoresStoredSwitches =
-                MemberVersion.parse(release)
-                        .filter(NacosReleases::ignoresStoredSwitches)
-                        .isPresent();
+                MemberVersion.parse(release).filter(Trait.IGNORES_STORED_SWITCHES).isPresent();
         this.standalone = DatabaseSettings.of(process).standalone();
         this.process = process;
         this.old = process.properties();

@@ -1,6 +1,7 @@
 package dev.catamaran.tool.companion;
 
 import dev.catamaran.registry.settings.ProcessSettings;
+import dev.catamaran.tool.release.Trait;
 import dev.catamaran.tool.schema.DatabaseSettings;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -17,9 +18,6 @@ public final class JavaTimeZone {
     /** Saved among the process's variables, and given to no server. */
     private static final String SYSTEM = "SYSTEM_TIME_ZONE";
 
-    /** From 2.1.1 on, the JDBC driver assumes Java's zone; from 2.4 on, the database stamps. */
-    private static final String STAMPING_RELEASES = "2\\.(1\\.[1-9]|[23]\\.).*";
-
     private JavaTimeZone() {}
 
     /** The same settings, with the zone of the machine or container that runs the process. */
@@ -35,8 +33,8 @@ public final class JavaTimeZone {
         return database.process()
                 .filter(
                         process ->
-                                process.version().matches(STAMPING_RELEASES)
-                                        || (process.version().matches("2\\.[01]\\..*")
+                                Trait.STAMPS_CONFIGS_IN_JAVA_ZONE.test(process.version())
+                                        || (Trait.HAS_DOUBLE_WRITE.test(process.version())
                                                 && !database.standalone()))
                 .flatMap(JavaTimeZone::of);
     }

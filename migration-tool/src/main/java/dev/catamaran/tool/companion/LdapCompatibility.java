@@ -3,7 +3,7 @@ package dev.catamaran.tool.companion;
 import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.registry.settings.NacosProperties;
 import dev.catamaran.registry.settings.ProcessSettings;
-import dev.catamaran.tool.release.NacosReleases;
+import dev.catamaran.tool.release.Trait;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -30,7 +30,7 @@ public final class LdapCompatibility {
                                 .filter("ldap"::equalsIgnoreCase)
                                 .isPresent()
                         && MemberVersion.parse(process.version())
-                                .filter(NacosReleases::bindsLdapUsersDirectly)
+                                .filter(Trait.BINDS_LDAP_USERS_DIRECTLY)
                                 .isPresent();
         List<String> missing =
                 Stream.of("basedc", "userDn", "password", "filter.prefix")

@@ -4,7 +4,6 @@ import dev.catamaran.registry.settings.JavaCommand;
 import dev.catamaran.registry.settings.ProcessSettings;
 import dev.catamaran.registry.settings.SavedText;
 import dev.catamaran.tool.home.ServerJar;
-import dev.catamaran.tool.release.NacosReleases;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.FileVisitOption;
@@ -14,8 +13,11 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -43,8 +45,7 @@ public final class Plugins {
             Pattern.compile("plugins/((health|cmdb|selector)/)?[^/]+\\.jar");
 
     private static final String CLASSES = "BOOT-INF/classes";
-    private static final Pattern NACOS_MODULE =
-            Pattern.compile("BOOT-INF/lib/(nacos-|default-|logback-adapter).*");
+
     private static final Pattern SPRING_MODULE =
             Pattern.compile("BOOT-INF/lib/spring-(?!cloud|boot-admin).*");
 
@@ -61,14 +62,13 @@ public final class Plugins {
             Pattern.compile(
                     "(BOOT-INF/classes/)?META-INF/services/com\\.alibaba\\.nacos\\.(?!plugin\\.datasource\\.).*");
 
-    /** Matches the service providers of every release from 1.3.0 to 3.1.1. */
-    private static final Pattern STOCK_PROVIDER =
-            Pattern.compile("com\\.alibaba\\.nacos\\.(?!plugin\\.(?!auth\\.impl\\.|control\\.)).*");
+    /** What Maven has written into a jar that Nacos's own project has built. */
+    private static final Pattern NACOS_POM =
+            Pattern.compile("META-INF/maven/com\\.alibaba\\.nacos/[^/]+/pom\\.properties");
 
-    /** No release has a provider for these services, in whatever package. */
+    /** A fork may build these with the server, and their loss would change or expose data. */
     private static final Pattern PLUGIN_SERVICE =
-            Pattern.compile(
-                    ".*\\.(api\\.cmdb|plugin\\.(encryption|environment|trace|config))\\..*");
+            Pattern.compile(".*\\.(api\\.cmdb|plugin\\.(encryption|environment|config))\\..*");
 
     private Plugins() {}
 
@@ -92,7 +92,9 @@ public final class Plugins {
     /** The plugins of a server. The home may be a copy of a container's. */
     static List<String> ofServer(Path home, Optional<ProcessSettings> process) throws IOException {
         if (process.isEmpty()) {
-            return ofDistribution(home);
+            List<String> all = new ArrayList<>(ofDistribution(home));
+            all.removeAll(ownAmong(all, home, home.resolve(ServerJar.PATH)));
+            return all;
         }
         JavaCommand command = process.get().command();
         Path named =
@@ -112,9 +114,34 @@ public final class Plugins {
                 }
             }
         }
-        Path jar = relocate(command.jar(), named, home);
-        found.addAll(inJar(Files.isRegularFile(jar) ? jar : home.resolve(ServerJar.PATH)));
+        Path started = relocate(command.jar(), named, home);
+        Path jar = Files.isRegularFile(started) ? started : home.resolve(ServerJar.PATH);
+        found.removeAll(ownAmong(found, home, jar));
+        found.addAll(inJar(jar));
         return List.copyOf(found);
+    }
+
+    /** Those of these files of a home that were built together with a server's jar. */
+    private static List<String> ownAmong(Collection<String> files, Path home, Path server)
+            throws IOException {
+        List<String> own = new ArrayList<>();
+        if (files.isEmpty() || Files.notExists(server)) {
+            return own;
+        }
+        Set<String> release;
+        try (ZipFile jar = new ZipFile(server.toFile())) {
+            release = nacosVersions(jar);
+        }
+        for (String file : files) {
+            try (ZipFile jar = new ZipFile(home.resolve(file).toFile())) {
+                if (isOwn(jar, release)) {
+                    own.add(file);
+                }
+            } catch (IOException unreadable) {
+                // it then counts as the operator's
+            }
+        }
+        return own;
     }
 
     /** Java's own extension folder is left out, since its content varies by vendor. */
@@ -158,7 +185,8 @@ public final class Plugins {
         // ZipFile reads only a library's index, where a stream would inflate all of it
         Path library = Files.createTempFile("catamaran-library", ".jar");
         try (ZipFile jar = new ZipFile(file.toFile())) {
-            if (addsProvider(jar)
+            Set<String> release = nacosVersions(jar);
+            if (hasForeignProvider(jar)
                     || has(jar, Pattern.compile(CLASSES + "/(?!com/alibaba/nacos/).*\\.class"))) {
                 found.add(CLASSES);
             }
@@ -167,7 +195,7 @@ public final class Plugins {
                     try (OutputStream out = Files.newOutputStream(library)) {
                         jar.getInputStream(entry).transferTo(out);
                     }
-                    if (isPlugin(entry.getName(), library)) {
+                    if (isPlugin(entry.getName(), library, release)) {
                         found.add(entry.getName());
                     }
                 }
@@ -181,35 +209,71 @@ public final class Plugins {
         }
     }
 
-    private static boolean isPlugin(String name, Path file) throws IOException {
+    private static boolean isPlugin(String name, Path file, Set<String> release)
+            throws IOException {
         try (ZipFile jar = new ZipFile(file.toFile())) {
-            boolean hasStockName =
-                    NACOS_MODULE.matcher(name).matches() || SPRING_MODULE.matcher(name).matches();
-            return addsProvider(jar) || (!hasStockName && has(jar, SELF_LOADING));
+            if (isOwn(jar, release)) {
+                return false;
+            }
+            // Nacos's adapters for logging are released on their own
+            Set<String> services = providers(jar).keySet();
+            return services.isEmpty()
+                    ? !SPRING_MODULE.matcher(name).matches() && has(jar, SELF_LOADING)
+                    : hasForeignProvider(jar)
+                            || !services.stream()
+                                    .allMatch(service -> service.contains(".logging."));
         }
+    }
+
+    /** Whether a jar was built together with a server, whose Maven versions these are. */
+    private static boolean isOwn(ZipFile jar, Set<String> release) throws IOException {
+        return !Collections.disjoint(nacosVersions(jar), release) && !hasForeignProvider(jar);
+    }
+
+    private static Set<String> nacosVersions(ZipFile jar) throws IOException {
+        Set<String> versions = new TreeSet<>();
+        for (ZipEntry entry : Collections.list(jar.entries())) {
+            if (NACOS_POM.matcher(entry.getName()).matches()) {
+                Properties pom = new Properties();
+                pom.load(jar.getInputStream(entry));
+                versions.add(pom.getProperty("version", ""));
+            }
+        }
+        return versions;
     }
 
     private static boolean has(ZipFile jar, Pattern name) {
         return jar.stream().map(ZipEntry::getName).anyMatch(name.asMatchPredicate());
     }
 
-    private static boolean addsProvider(ZipFile jar) throws IOException {
+    private static boolean hasForeignProvider(ZipFile jar) throws IOException {
+        return providers(jar).entrySet().stream()
+                .anyMatch(
+                        service ->
+                                PLUGIN_SERVICE.matcher(service.getKey()).matches()
+                                        || !service.getValue().stream()
+                                                .allMatch(
+                                                        provider ->
+                                                                provider.startsWith(
+                                                                        "com.alibaba.nacos.")));
+    }
+
+    /** The classes that a jar offers for each of Nacos's services. */
+    private static Map<String, List<String>> providers(ZipFile jar) throws IOException {
+        Map<String, List<String>> providers = new TreeMap<>();
         for (ZipEntry entry : Collections.list(jar.entries())) {
-            if (SERVICE_FILE.matcher(entry.getName()).matches()
-                    && SavedText.decode(jar.getInputStream(entry).readAllBytes())
-                            .lines()
-                            .map(line -> line.replaceFirst("#.*", "").strip())
-                            .filter(provider -> !provider.isEmpty())
-                            .anyMatch(
-                                    provider ->
-                                            PLUGIN_SERVICE.matcher(entry.getName()).matches()
-                                                    || !STOCK_PROVIDER
-                                                            .matcher(provider)
-                                                            .matches())) {
-                return true;
+            if (SERVICE_FILE.matcher(entry.getName()).matches()) {
+                providers.put(
+                        entry.getName(),
+                        SavedText.decode(jar.getInputStream(entry).readAllBytes())
+                                .lines()
+                                .map(line -> line.replaceFirst("#.*", "").strip())
+                                .filter(provider -> !provider.isEmpty())
+                                .toList());
             }
         }
-        return false;
+        providers.values().removeIf(List::isEmpty);
+        return providers;
     }
 
     /**
@@ -250,16 +314,9 @@ public final class Plugins {
      */
     public static List<String> replacedIn(Path home, Path distribution) throws IOException {
         List<String> later = inFolders(distribution);
-        Optional<String> stockEnding =
-                ServerJar.read(home.resolve(ServerJar.PATH))
-                        .map(ServerJar::version)
-                        .filter(NacosReleases::shipsPlugins)
-                        .map(release -> "-" + release + ".jar");
+        List<String> own = ownAmong(inFolders(home), home, home.resolve(ServerJar.PATH));
         return inFolders(home).stream()
-                .filter(
-                        jar ->
-                                contains(later, jar)
-                                        || stockEnding.filter(jar::endsWith).isPresent())
+                .filter(jar -> contains(later, jar) || own.contains(jar))
                 .toList();
     }
 

@@ -8,6 +8,7 @@ import dev.catamaran.registry.settings.ProcessSettings;
 import dev.catamaran.registry.settings.ProcessSettings.SettingsFile;
 import dev.catamaran.tool.home.ServerJar;
 import dev.catamaran.tool.model.Refusal;
+import dev.catamaran.tool.release.Trait;
 import dev.catamaran.tool.schema.DatabaseSettings;
 import dev.catamaran.tool.schema.SchemaException;
 import java.io.IOException;
@@ -106,7 +107,7 @@ public final class RunningServer {
         try {
             List<SettingsFile> files = new ArrayList<>();
             Optional<SettingsFile> inline =
-                    version.matches("[23]\\..*") && environment.containsKey(INLINE)
+                    Trait.SERVES_GRPC.test(version) && environment.containsKey(INLINE)
                             ? Optional.of(inline(environment.remove(INLINE)))
                             : Optional.empty();
             // twice, because a file can name the profiles whose files are loaded too
@@ -128,7 +129,7 @@ public final class RunningServer {
                                                                 "^(optional:)?file:", ""))));
                 // From 1.4.1 on, Nacos loads one file before Spring does, which makes it the
                 // strongest.
-                boolean preloads = !version.matches("|1\\.([0-3]\\.|4\\.0).*");
+                boolean preloads = Trait.PRELOADS_SETTINGS.test(version);
                 Optional<Path> preloaded =
                         preloadedFile(known)
                                 .map(directory::resolve)

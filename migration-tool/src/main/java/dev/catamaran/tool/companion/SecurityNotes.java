@@ -2,7 +2,7 @@ package dev.catamaran.tool.companion;
 
 import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.registry.settings.DerivedIdentity;
-import dev.catamaran.tool.release.NacosReleases;
+import dev.catamaran.tool.release.Trait;
 import dev.catamaran.tool.schema.DatabaseSettings;
 import dev.catamaran.tool.security.SecurityProbe;
 import java.util.ArrayList;
@@ -49,7 +49,7 @@ public final class SecurityNotes {
                             + " nacos.core.auth.enabled=true.");
             if (old.process()
                     .flatMap(process -> MemberVersion.parse(process.version()))
-                    .filter(NacosReleases::alwaysShowsLoginPage)
+                    .filter(Trait.ALWAYS_SHOWS_LOGIN_PAGE)
                     .isPresent()) {
                 open.add(
                         "the console loses its login page, which Nacos shows from 2.2.2 on only"

@@ -4,7 +4,7 @@ import dev.catamaran.registry.settings.NacosProperties;
 import dev.catamaran.registry.settings.ProcessSettings;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.model.Refusal;
-import dev.catamaran.tool.release.NacosReleases;
+import dev.catamaran.tool.release.Trait;
 import dev.catamaran.tool.schema.DatabaseSettings;
 import dev.catamaran.tool.schema.SchemaException;
 import java.io.IOException;
@@ -109,8 +109,7 @@ final class SettingsChecks {
                         .filter(CompanionSettings.NAMES_OF_3_3.asMatchPredicate())
                         .sorted()
                         .toList();
-        if (!renamed.isEmpty()
-                && NacosReleases.is(process.version(), NacosReleases::renamesPluginSettings)) {
+        if (!renamed.isEmpty() && Trait.RENAMES_PLUGIN_SETTINGS.test(process.version())) {
             findings.add(
                     new Finding(
                             "unreadable-setting",

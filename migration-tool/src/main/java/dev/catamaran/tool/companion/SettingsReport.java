@@ -84,11 +84,9 @@ public record SettingsReport(
                 staying.addAll(Plugins.inFolders(home));
                 staying.removeAll(Plugins.replacedIn(home, nacos.get()));
             }
-            for (Path folder : distributions(nacos.get(), environment)) {
-                later.add(
-                        Stream.concat(staying.stream(), Plugins.ofDistribution(folder).stream())
-                                .toList());
-            }
+            later.add(
+                    Stream.concat(staying.stream(), Plugins.ofDistribution(nacos.get()).stream())
+                            .toList());
         }
         plugins.forEach(plugin -> settings.add(Plugins.fate(plugin, later, read.direct())));
         settings.addAll(HomeExtras.fates(home, properties));
@@ -146,16 +144,6 @@ public record SettingsReport(
                 findings.isEmpty() && (read.standalone() || read.offline()) && read.embedded(),
                 derived.value("spring.sql.init.platform"),
                 derived.value("nacos.core.auth.system.type"));
-    }
-
-    /**
-     * The target, and the releases on the way, whose folders the host scripts name one per line.
-     */
-    private static List<Path> distributions(Path target, Map<String, String> environment) {
-        return Stream.concat(
-                        Stream.of(target),
-                        environment.getOrDefault("CATAMARAN_VIA_FOLDERS", "").lines().map(Path::of))
-                .toList();
     }
 
     /** Whether a plugin authenticates the callers. */

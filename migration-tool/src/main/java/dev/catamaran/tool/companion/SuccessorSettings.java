@@ -8,7 +8,7 @@ import dev.catamaran.registry.settings.ProcessSettings;
 import dev.catamaran.tool.home.DurableFiles;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.model.Refusal;
-import dev.catamaran.tool.release.NacosReleases;
+import dev.catamaran.tool.release.Trait;
 import dev.catamaran.tool.schema.DatabaseSettings;
 import dev.catamaran.tool.schema.SchemaException;
 import java.io.ByteArrayOutputStream;
@@ -120,11 +120,11 @@ public final class SuccessorSettings {
         }
         // it then answers no HTTP list before it has loaded the instances
         settings.put("nacos.naming.data.warmup", "true");
-        if (NacosReleases.ignoresStoredSwitches(nacos.version())) {
+        if (Trait.IGNORES_STORED_SWITCHES.test(nacos.version())) {
             settings.put(APPLY_STORED_SWITCHES, "true");
         }
         Map<String, String> overrides = Map.of();
-        if (NacosReleases.isNacos3(nacos.version())) {
+        if (Trait.NACOS_3.test(nacos.version())) {
             HomeExtras.hideSecrets(folder);
             String saved = environment.getOrDefault(ProcessSettings.VARIABLE, "");
             Nacos3Settings.convert(

@@ -10,6 +10,7 @@ import dev.catamaran.tool.model.config.Config;
 import dev.catamaran.tool.model.config.ConfigKey;
 import dev.catamaran.tool.model.config.Item;
 import dev.catamaran.tool.model.config.Release;
+import dev.catamaran.tool.release.Trait;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -151,7 +152,9 @@ final class DatabaseReader {
     void findDeleted(Map<String, Boolean> deleted) throws IOException {
         String sql =
                 "SELECT tenant_id, group_id, data_id FROM his_config_info WHERE op_type = 'D'"
-                        + (client.kind().isAtLeast(2, 5) ? " AND NOT publish_type <=> 'gray'" : "");
+                        + (client.kind().has(Trait.HAS_GRAY_TABLE)
+                                ? " AND NOT publish_type <=> 'gray'"
+                                : "");
         database.inTransaction(
                 connection -> {
                     try (Statement statement = connection.createStatement()) {

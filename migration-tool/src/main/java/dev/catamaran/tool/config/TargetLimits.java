@@ -10,6 +10,7 @@ import dev.catamaran.tool.model.config.ConfigKey;
 import dev.catamaran.tool.model.config.Item;
 import dev.catamaran.tool.model.config.Namespace;
 import dev.catamaran.tool.model.config.Release;
+import dev.catamaran.tool.release.Trait;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
@@ -65,16 +66,18 @@ final class TargetLimits implements ConfigPlan.Target {
         this.parallel = target.parallel();
         this.database = target.database();
         this.columns =
-                database.isEmpty() ? null : ColumnLimits.read(database.get(), kind.isAtLeast(2, 5));
+                database.isEmpty()
+                        ? null
+                        : ColumnLimits.read(database.get(), kind.has(Trait.HAS_GRAY_TABLE));
     }
 
     /** The item as the target would store it: a type that it does not know becomes text. */
     @Override
     public Item asStored(Item item) {
-        if (item instanceof Config config && kind.isAtLeast(1, 4)) {
+        if (item instanceof Config config && kind.has(Trait.CHECKS_CONFIG_TYPES)) {
             boolean known =
                     TYPES.contains(config.type())
-                            || (config.type().equals("toml") && kind.isAtLeast(2, 3));
+                            || (config.type().equals("toml") && kind.has(Trait.HAS_TOML_TYPE));
             return known ? config : config.withType(Config.DEFAULT_TYPE);
         }
         return item;
@@ -164,7 +167,8 @@ final class TargetLimits implements ConfigPlan.Target {
                     "its id has more than letters, digits, _ and -. Insert its row into the"
                             + " target's table tenant_info");
         }
-        if (kind.isAtLeast(2, 3) && !NAMESPACE_NAME_SINCE_2_3.matcher(namespace.name()).matches()) {
+        if (kind.has(Trait.CHECKS_PARAMETERS)
+                && !NAMESPACE_NAME_SINCE_2_3.matcher(namespace.name()).matches()) {
             return Optional.of(
                     "Nacos 2.3 and later take no name with one of @#$%^&*. Rename it at the"
                             + " source");
@@ -177,8 +181,7 @@ final class TargetLimits implements ConfigPlan.Target {
         if (kind.generation() == Generation.V1X) {
             return false;
         }
-        return !kind.isAtLeast(2, 0)
-                || (kind.isAtLeast(2, 5) && !kind.version().startsWith("2.5.0"));
+        return !kind.has(Trait.SERVES_GRPC) || kind.has(Trait.MERGES_PUBLIC_NAMESPACE);
     }
 
     private static Optional<String> tooLong(Config config) {
@@ -216,7 +219,7 @@ final class TargetLimits implements ConfigPlan.Target {
                     "the target refuses its key (%s). Rename it at the source%s"
                             .formatted(
                                     e.getMessage(),
-                                    kind.isAtLeast(2, 3)
+                                    kind.has(Trait.CHECKS_PARAMETERS)
                                             ? ", or set nacos.core.param.check.enabled=false at the"
                                                     + " target"
                                             : ""));

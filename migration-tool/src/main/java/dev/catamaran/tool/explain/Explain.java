@@ -10,6 +10,7 @@ import dev.catamaran.tool.live.RefusedException;
 import dev.catamaran.tool.live.nacos.ClusterAccess;
 import dev.catamaran.tool.live.nacos.ServerKind;
 import dev.catamaran.tool.plan.VersionRange;
+import dev.catamaran.tool.release.Trait;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -146,7 +147,8 @@ public final class Explain {
                                 ? Set.of(Role.CLIENTS)
                                 : Set.of(Role.values());
                 Optional<MemberVersion> version = node.version().flatMap(MemberVersion::parse);
-                if (node.reasons().isPresent() || version.filter(v -> !v.below2()).isPresent()) {
+                if (node.reasons().isPresent()
+                        || version.filter(v -> Trait.SERVES_GRPC.test(v)).isPresent()) {
                     for (String alias : node.deployment().aliases()) {
                         more.addAll(
                                 VitalRules.ports(

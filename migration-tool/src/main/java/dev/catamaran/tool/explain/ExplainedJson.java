@@ -12,7 +12,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class ExplainedJson {
 
     /** Where the kinds of incident are told. */
-    private static final String INCIDENTS = "docs/tool/explain.md#kinds-of-incident";
+    private static final String INCIDENTS = "docs/tool/diagnose.md#kinds-of-incident";
 
     private ExplainedJson() {}
 

@@ -9,7 +9,7 @@ import java.util.function.UnaryOperator;
 /**
  * One cause that was found, for an operator to read and for a program to act on.
  *
- * @param id stable name, told in {@code docs/tool/explain.md}
+ * @param id stable name, told in {@code docs/tool/diagnose.md}
  * @param severity how bad
  * @param incident number of the kind of incident in that page; 0 when it is none
  * @param node whose log or answer shows it, empty for the whole cluster

@@ -8,7 +8,7 @@ import dev.catamaran.tool.plan.VersionRange;
 import dev.catamaran.tool.plan.Way;
 import dev.catamaran.tool.plan.Way.Kind;
 import dev.catamaran.tool.plan.Way.Stop;
-import dev.catamaran.tool.release.NacosReleases;
+import dev.catamaran.tool.release.Trait;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -63,11 +63,11 @@ final class HopRules {
                 }
             }
             preconditions(situation).ifPresent(found::add);
-            if (!to.newest().below2() && from.compareTo(to.newest()) < 0) {
+            if (Trait.SERVES_GRPC.test(to.newest()) && from.compareTo(to.newest()) < 0) {
                 found.add(driver(situation));
             }
         }
-        if (!NacosReleases.reads1xStoreByDefault(to.newest())) {
+        if (!Trait.READS_1X_STORE_BY_DEFAULT.test(to.newest())) {
             live.stream()
                     .filter(node -> node.upgrade().filter(u -> !u.upgraded()).isPresent())
                     .map(node -> notUpgraded(node, to))

@@ -16,6 +16,7 @@ import dev.catamaran.tool.live.nacos.ServerCall;
 import dev.catamaran.tool.live.nacos.ServerKind;
 import dev.catamaran.tool.live.nacos.ServerReply;
 import dev.catamaran.tool.plan.Situation.Storage;
+import dev.catamaran.tool.release.Trait;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -311,10 +312,7 @@ final class LiveReader {
     }
 
     private static boolean runs3x(Node node) {
-        return node.version()
-                .flatMap(MemberVersion::parse)
-                .filter(one -> one.major() >= 3)
-                .isPresent();
+        return node.version().flatMap(MemberVersion::parse).filter(Trait.NACOS_3).isPresent();
     }
 
     private static Storage storage(ServerApi.State state, Map<String, Group> groups) {

@@ -6,6 +6,7 @@ import dev.catamaran.tool.explain.LiveNode.Foretold;
 import dev.catamaran.tool.explain.NodeEvent.Member;
 import dev.catamaran.tool.live.nacos.ClusterApi.Group;
 import dev.catamaran.tool.live.nacos.ServerApi.Upgrade;
+import dev.catamaran.tool.release.Trait;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -402,7 +403,7 @@ final class LiveRules {
         return node.reasons().isEmpty()
                 && node.version()
                         .flatMap(MemberVersion::parse)
-                        .filter(version -> !version.below2())
+                        .filter(version -> Trait.SERVES_GRPC.test(version))
                         .isPresent();
     }
 

@@ -9,6 +9,7 @@ import dev.catamaran.tool.explain.NodeEvent.MembersChanged;
 import dev.catamaran.tool.explain.NodeEvent.UpgradeChecked;
 import dev.catamaran.tool.explain.NodeEvent.WentDown;
 import dev.catamaran.tool.explain.NodeEvent.WentUp;
+import dev.catamaran.tool.release.Trait;
 import java.time.Duration;
 import java.time.LocalDateTime;
 import java.util.ArrayList;
@@ -308,9 +309,7 @@ final class ModeRules {
                         .map(entry -> ((MembersChanged) entry.event()).members())
                         .orElse(List.of())
                         .stream()
-                        .filter(
-                                member ->
-                                        member.version().map(v -> v.startsWith("1.")).orElse(true))
+                        .filter(member -> member.version().map(Trait.NACOS_1::test).orElse(true))
                         .filter(member -> !member.self())
                         .toList();
         String what = "the double write was closed: the way back to 1.x is gone";
@@ -356,7 +355,7 @@ final class ModeRules {
     }
 
     private static boolean isOneFour(Member member) {
-        return member.version().filter(v -> v.startsWith("1.")).isPresent();
+        return member.version().filter(Trait.NACOS_1::test).isPresent();
     }
 
     private static boolean near(LocalDateTime cause, LocalDateTime effect) {

@@ -59,12 +59,12 @@ record SecurityRules(Map<String, SecurityState> states) {
                         one ->
                                 found.add(
                                         hole(
-                                                one.title(),
+                                                "%s (%s)".formatted(one.id(), one.effect()),
                                                 "Nacos "
                                                         + any.release()
                                                         + " has it in this configuration",
                                                 List.of(one.source()),
-                                                one.remedy())));
+                                                any.remedyOf(one))));
         any.exposures()
                 .forEach(
                         one ->

@@ -18,7 +18,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** An inspection for programs; the fields are described in {@code docs/tool/inspect.md}. */
+/** An inspection for programs; the fields are described in {@code docs/tool/diagnose.md}. */
 public final class InspectionJson {
 
     private static final JsonMapper JSON = JsonMapper.builder().build();

@@ -5,6 +5,7 @@ import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.tool.live.nacos.Generation;
 import dev.catamaran.tool.live.nacos.ParameterLimits;
 import dev.catamaran.tool.live.nacos.ServerKind;
+import dev.catamaran.tool.release.Trait;
 import java.util.Map;
 import java.util.Optional;
 
@@ -13,7 +14,7 @@ public final class ParameterCheck {
 
     private static final TargetRules RULES =
             new TargetRules(
-                    new ServerKind(Generation.V2X, "2.3.0"),
+                    new ServerKind(Generation.V2X, Trait.CHECKS_PARAMETERS.first().text()),
                     ParameterLimits.DEFAULT,
                     RegistryTable.EMPTY);
 

@@ -13,6 +13,7 @@ import dev.catamaran.tool.live.nacos.Generation;
 import dev.catamaran.tool.live.nacos.ParameterLimits;
 import dev.catamaran.tool.live.nacos.ServerKind;
 import dev.catamaran.tool.records.RecordSet;
+import dev.catamaran.tool.release.Trait;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -146,8 +147,7 @@ final class TargetRules {
             return Optional.empty();
         }
         String cluster = instance.key().cluster();
-        if (kind.isAtLeast(2, 1)
-                && !kind.version().startsWith("2.1.0")
+        if (kind.has(Trait.CHECKS_CLUSTER_NAMES)
                 && !REGISTERED_CLUSTER.matcher(cluster).matches()) {
             return Optional.of(
                     "the target registers instances only in clusters named with letters, digits and"

@@ -5,12 +5,14 @@ import dev.catamaran.tool.plan.Situation.Storage;
 import dev.catamaran.tool.plan.Way.Kind;
 import dev.catamaran.tool.plan.Way.Stop;
 import dev.catamaran.tool.release.NacosReleases;
+import dev.catamaran.tool.release.Strategy;
+import dev.catamaran.tool.release.Trait;
 import dev.catamaran.tool.release.UpgradePolicy;
-import dev.catamaran.tool.release.UpgradePolicy.Method;
 import dev.catamaran.tool.release.UpgradePolicy.Obstacle;
 import dev.catamaran.tool.release.UpgradePolicy.Run;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** The ways that {@code catamaran upgrade} drives, as {@link UpgradePolicy} decides them. */
 final class DriverWays {
@@ -22,44 +24,43 @@ final class DriverWays {
 
     private DriverWays() {}
 
-    static Way of(Situation s, Method method) {
-        Kind kind =
-                switch (method) {
-                    case STAGED -> Kind.STAGED;
-                    case ROLLING -> Kind.ROLLING;
-                    case SINGLE -> Kind.SINGLE;
-                    case OFFLINE -> Kind.OFFLINE;
-                };
-        List<Stop> stops = Stops.ofWay(s, exact -> stops(exact, method));
+    static Way of(Situation s, Strategy strategy) {
+        Kind kind = Kind.valueOf(strategy.name());
+        List<Stop> stops = Stops.ofWay(s, exact -> stops(exact, strategy));
         if (!stops.isEmpty()) {
             return new Way(kind, List.of(), stops, List.of(), true);
         }
+
+        List<Run> route = UpgradePolicy.route(strategy, s.from(), s.to());
         List<Hop> hops = new ArrayList<>();
-        for (Run run : UpgradePolicy.route(method, s.from(), s.to())) {
-            if (run.method() == Method.OFFLINE) {
-                hops.add(offline(s));
-            } else if (run.method() == Method.STAGED) {
-                hops.add(toCatamaran(s, run.to()));
+        for (Run run : route) {
+            if (run.strategy().hasMembers()) {
+                hops.add(toCatamaran(s, run.to(), commands(s, route, " --until soak")));
                 hops.add(toNacos(s, run.to()));
             } else {
+                List<String> commands =
+                        hops.isEmpty()
+                                ? commands(s, route, "")
+                                : List.of(upgrade(s) + "      # goes on by itself");
                 hops.add(
-                        replace(
-                                s.at(run.from()),
-                                run.to(),
-                                hops.isEmpty()
-                                        ? commands(s, run.to(), "")
-                                        : List.of(upgrade(s) + "      # goes on by itself")));
+                        isOffline(s, strategy)
+                                ? offline(s.at(run.from()), run.to(), commands)
+                                : replace(s.at(run.from()), run.to(), commands));
             }
         }
-        return new Way(kind, hops, stops, risks(s, method), true);
+        return new Way(kind, hops, stops, risks(s, strategy), true);
     }
 
-    private static List<Stop> stops(Situation s, Method method) {
+    private static boolean isOffline(Situation s, Strategy strategy) {
+        return strategy.hasOutage() && !s.standalone();
+    }
+
+    private static List<Stop> stops(Situation s, Strategy strategy) {
         List<Obstacle> obstacles = new ArrayList<>();
-        for (Run run : UpgradePolicy.route(method, s.from(), s.to())) {
+        for (Run run : UpgradePolicy.route(strategy, s.from(), s.to())) {
             UpgradePolicy.obstacle(run).ifPresent(obstacles::add);
         }
-        if (method == Method.STAGED || method == Method.ROLLING) {
+        if (!strategy.hasOutage()) {
             UpgradePolicy.sizeObstacle(s.nodes()).ifPresent(obstacles::add);
             if (s.storage() == Storage.EMBEDDED) {
                 obstacles.add(UpgradePolicy.EMBEDDED_STORAGE);
@@ -68,18 +69,20 @@ final class DriverWays {
         return obstacles.stream().map(Stops::of).toList();
     }
 
-    private static List<String> risks(Situation s, Method method) {
-        if (method == Method.SINGLE) {
-            return List.of("no server answers while it is replaced");
-        }
-        if (method == Method.OFFLINE) {
-            return List.of("no server answers for one to three minutes");
-        }
+    private static List<String> risks(Situation s, Strategy strategy) {
         List<String> risks = new ArrayList<>();
-        risks.add(
-                "while Nacos servers are in the cluster some of their defects remain, and consumers"
-                    + " may miss an instance for seconds, as in a rolling restart: docs/limits.md");
-        if (s.storage() == Storage.UNKNOWN) {
+        if (strategy.hasOutage()) {
+            risks.add(
+                    s.standalone()
+                            ? "no server answers while it is replaced"
+                            : "no server answers for one to three minutes");
+        } else {
+            risks.add(
+                    "while Nacos servers are in the cluster some of their defects remain, and"
+                        + " consumers may miss an instance for seconds, as in a rolling restart:"
+                        + " docs/limits.md");
+        }
+        if (!strategy.hasOutage() && s.storage() == Storage.UNKNOWN) {
             risks.add(
                     "with embedded storage this way is closed: say --storage embedded or external");
         }
@@ -89,25 +92,20 @@ final class DriverWays {
     }
 
     private static String upgrade(Situation s) {
-        return upgrade(s, Method.ROLLING);
-    }
-
-    private static String upgrade(Situation s, Method method) {
         return "catamaran upgrade upgrade.yaml"
-                + UpgradePolicy.untested(method, s.to())
+                + UpgradePolicy.untested(s.to())
                         .map(untested -> " --accept " + untested.id())
                         .orElse("");
     }
 
-    private static List<String> commands(Situation s, MemberVersion first, String options) {
+    private static List<String> commands(Situation s, List<Run> route, String options) {
         return List.of(
-                "catamaran upgrade init --member NODE:8848 --ssh USER --to nacos-server-%s.tar.gz%s --out upgrade.yaml"
-                                .formatted(
-                                        first,
-                                        first.equals(s.to())
-                                                ? ""
-                                                : " --then nacos-server-" + s.to() + ".tar.gz")
-                        + "      # for containers, see its --help",
+                "catamaran upgrade init%s --member NODE:8848 --ssh USER --to %s --out upgrade.yaml      # for containers, see its --help"
+                        .formatted(
+                                isOffline(s, route.get(0).strategy()) ? " --offline" : "",
+                                route.stream()
+                                        .map(run -> "nacos-server-" + run.to() + ".tar.gz")
+                                        .collect(Collectors.joining(" --then "))),
                 upgrade(s) + " --dry-run",
                 upgrade(s) + options);
     }
@@ -120,7 +118,7 @@ final class DriverWays {
                         : "the driver extends the database, carries the settings over and restarts"
                                 + " each server once";
         List<String> checks = new ArrayList<>();
-        if (!s.standalone() && NacosReleases.hasDoubleWrite(s.from())) {
+        if (!s.standalone() && Trait.HAS_DOUBLE_WRITE.test(s.from())) {
             checks.add(
                     "every node serves from its 2.x store (upgraded=true); the driver then closes"
                             + " the double write");
@@ -138,28 +136,25 @@ final class DriverWays {
                 why,
                 checks,
                 commands,
-                (long) s.nodes() * (RestartTimes.replaceSeconds(s.from(), to) + SETTLE_SECONDS),
+                (long) s.nodes() * (NacosReleases.replaceSeconds(s.from(), to) + SETTLE_SECONDS),
                 !s.standalone());
     }
 
-    private static Hop offline(Situation s) {
+    private static Hop offline(Situation s, MemberVersion to, List<String> commands) {
         return new Hop(
-                "upgrade " + s.from() + " to " + s.to(),
+                "upgrade " + s.from() + " to " + to,
                 s.from(),
-                s.to(),
+                to,
                 "the driver stops all servers, and starts the target on a converted copy of the"
                         + " newest data; catamaran upgrade rollback upgrade.yaml returns to the old"
                         + " servers",
-                Changes.besidesTheDatabase(s, s.to()),
-                commands(s, s.to(), "").stream()
-                        .map(line -> line.replace(upgrade(s), upgrade(s, Method.OFFLINE)))
-                        .map(line -> line.replace("upgrade init", "upgrade init --offline"))
-                        .toList(),
-                RestartTimes.replaceSeconds(s.from(), s.to()) + SETTLE_SECONDS,
+                Changes.besidesTheDatabase(s, to),
+                commands,
+                NacosReleases.replaceSeconds(s.from(), to) + SETTLE_SECONDS,
                 false);
     }
 
-    private static Hop toCatamaran(Situation s, MemberVersion to) {
+    private static Hop toCatamaran(Situation s, MemberVersion to, List<String> commands) {
         return new Hop(
                 "replace the servers by Catamaran members, and switch to the 2.x store",
                 s.from(),
@@ -167,9 +162,10 @@ final class DriverWays {
                 "members keep both stores equal and switch at a fence, so no 2.0 or 2.1 is needed;"
                         + " catamaran upgrade rollback upgrade.yaml returns to 1.x",
                 Changes.besidesTheDatabase(s, to),
-                commands(s, to, " --until soak"),
+                commands,
                 (long) s.nodes()
-                                * (RestartTimes.replaceSeconds(s.from(), s.from()) + SETTLE_SECONDS)
+                                * (NacosReleases.replaceSeconds(s.from(), s.from())
+                                        + SETTLE_SECONDS)
                         + SOAK_SECONDS,
                 false);
     }
@@ -187,7 +183,7 @@ final class DriverWays {
                 List.of(
                         "catamaran upgrade upgrade.yaml      # goes on where it stopped, and asks"
                                 + " before FINALIZED"),
-                (long) s.nodes() * (RestartTimes.replaceSeconds(to, to) + SETTLE_SECONDS),
+                (long) s.nodes() * (NacosReleases.replaceSeconds(to, to) + SETTLE_SECONDS),
                 true);
     }
 }

@@ -1,10 +1,8 @@
 package dev.catamaran.tool.plan;
 
-import static dev.catamaran.tool.release.NacosReleases.version;
-
 import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.tool.release.NacosReleases;
-import dev.catamaran.tool.release.NacosReleases.RocksDb;
+import dev.catamaran.tool.release.Trait;
 import dev.catamaran.tool.schema.NacosTables;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,22 +39,22 @@ final class Hops {
                                 + here.nodes()
                                 + " members are up and their lists are the same text");
         checks.add("the data folder of each node is on a disk that survives its restart");
-        if (!from.below2()) {
+        if (Trait.SERVES_GRPC.test(from)) {
             checks.add(
                     "every raft group has a leader and all addresses are current: catamaran explain"
                         + " http://NODE:8848 (from 2.4.1 on a stale address ends in 'server is DOWN"
                         + " now')");
         }
-        if (!NacosReleases.reads1xStoreByDefault(from) && NacosReleases.reads1xStore(to)) {
+        if (!Trait.READS_1X_STORE_BY_DEFAULT.test(from) && Trait.READS_1X_STORE.test(to)) {
             checks.add(UPGRADE_SWITCH + " keeps its value on every node");
-        } else if (NacosReleases.hasOptionalDoubleWrite(to)) {
+        } else if (Trait.HAS_OPTIONAL_DOUBLE_WRITE.test(to)) {
             checks.add(
                     UPGRADE_SWITCH
                             + " may stay off only because the double write is closed by now");
         }
         checks.addAll(Changes.between(here, to));
         List<String> commands = new ArrayList<>(Changes.schemaCommands(here, to));
-        if (!from.below2()) {
+        if (Trait.SERVES_GRPC.test(from)) {
             checks.add(
                     "with logins on, and always from 3.0 on, TOKEN holds an admin's access token");
             commands.add(
@@ -79,11 +77,13 @@ final class Hops {
                     "catamaran verify http://NODE:8848 http://OTHER:8848      # after each node");
         }
         boolean leavesLegacyRaft =
-                !NacosReleases.keepsRecordsInJRaft(from) && NacosReleases.keepsRecordsInJRaft(to);
+                !Trait.KEEPS_RECORDS_IN_JRAFT.test(from) && Trait.KEEPS_RECORDS_IN_JRAFT.test(to);
         boolean noWayBack =
-                leavesLegacyRaft || rocksGrows(from, to) || (from.below2() && removed(to));
+                leavesLegacyRaft
+                        || rocksGrows(from, to)
+                        || (Trait.NACOS_1.test(from) && removed(to));
         long seconds =
-                (long) here.nodes() * (RestartTimes.replaceSeconds(from, to) + WATCH_SECONDS);
+                (long) here.nodes() * (NacosReleases.replaceSeconds(from, to) + WATCH_SECONDS);
         return new Hop(
                 "roll " + from + " to " + to,
                 from,
@@ -98,7 +98,7 @@ final class Hops {
     /** Spec: jraft-groups 1.7; 3.x answers the old address with 410. */
     private static String snapshot(MemberVersion at) {
         return "curl -X POST 'http://NODE:8848/nacos/"
-                + (!NacosReleases.isNacos3(at) ? "v1" : "v3/admin")
+                + (!Trait.NACOS_3.test(at) ? "v1" : "v3/admin")
                 + "/core/ops/raft' "
                 + LOGIN
                 + " -H 'Content-Type: application/json' -d"
@@ -106,17 +106,17 @@ final class Hops {
     }
 
     private static boolean removed(MemberVersion to) {
-        return !NacosReleases.reads1xStore(to);
+        return !Trait.READS_1X_STORE.test(to);
     }
 
     private static boolean rocksGrows(MemberVersion from, MemberVersion to) {
-        Optional<RocksDb> before = NacosReleases.rocksDb(from);
-        Optional<RocksDb> after = NacosReleases.rocksDb(to);
+        Optional<MemberVersion> before = NacosReleases.rocksDb(from);
+        Optional<MemberVersion> after = NacosReleases.rocksDb(to);
         return before.isPresent() && after.isPresent() && after.get().compareTo(before.get()) > 0;
     }
 
     private static String why(MemberVersion from, MemberVersion to) {
-        if (from.below2() && !to.below2()) {
+        if (Trait.NACOS_1.test(from) && Trait.SERVES_GRPC.test(to)) {
             return "2.0.x always writes to both models; 2.1 does so only with "
                     + UPGRADE_SWITCH
                     + "=true, and from 2.2.0 on the 1.x records are neither read nor copied";
@@ -130,19 +130,19 @@ final class Hops {
                     + " to "
                     + from;
         }
-        if (NacosReleases.isNacos3(to)) {
-            return "of 2.x, only 2.5 has run in one cluster with 3.x";
+        if (Trait.NACOS_3.test(to)) {
+            return "these releases have run in one cluster";
         }
         return "no format on disk changes between them";
     }
 
     static Hop closeDoubleWrite(Situation here, MemberVersion at) {
         List<String> checks = new ArrayList<>();
-        if (NacosReleases.hasOptionalDoubleWrite(at)) {
+        if (Trait.HAS_OPTIONAL_DOUBLE_WRITE.test(at)) {
             checks.add("skip this step on 2.1 unless " + UPGRADE_SWITCH + " is true");
         }
         checks.add(
-                !NacosReleases.reportsDoubleWrite(at)
+                !Trait.REPORTS_DOUBLE_WRITE.test(at)
                         ? "every node's logs/naming-server.log says 'Upgrade to 2.0.X'; from 2.0.2"
                                 + " on, upgraded=true shows it: curl"
                                 + " 'http://NODE:8848/nacos/v1/ns/upgrade/ops/metrics'"
@@ -187,7 +187,7 @@ final class Hops {
                 "nothing of the old cluster is touched, so the way back is to do nothing",
                 checks,
                 commands,
-                (long) s.nodes() * RestartTimes.replaceSeconds(s.to(), s.to()),
+                (long) s.nodes() * NacosReleases.replaceSeconds(s.to(), s.to()),
                 false);
     }
 
@@ -197,9 +197,9 @@ final class Hops {
                         ? ceilDiv(10 * s.records().getAsLong(), SERVER_RECORDS_PER_10_SECONDS)
                         : 0;
         boolean inMemoryOnly =
-                s.source().releases().stream().anyMatch(NacosReleases::keepsRecordsOnlyInMemory);
+                s.source().releases().stream().anyMatch(Trait.KEEPS_RECORDS_ONLY_IN_MEMORY);
         String homes =
-                s.from().below2()
+                Trait.NACOS_1.test(s.from())
                         ? ". Without --include, --from also takes the home of a stopped server"
                         : "";
         return new Hop(
@@ -232,9 +232,9 @@ final class Hops {
 
     /** The bridge takes an old cluster of 1.1 to 2.x and a new one of 2.x or 3.x. */
     static boolean canBridge(Situation s) {
-        return s.from().compareTo(version("1.1.0")) >= 0
-                && s.source().newest().major() < 3
-                && !s.target().oldest().below2();
+        return s.from().compareTo(NacosReleases.waypoint("bridge")) >= 0
+                && !Trait.NACOS_3.test(s.source().newest())
+                && Trait.SERVES_GRPC.test(s.target().oldest());
     }
 
     static Hop bridgeClients(Situation s) {

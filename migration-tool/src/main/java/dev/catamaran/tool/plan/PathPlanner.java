@@ -1,14 +1,13 @@
 package dev.catamaran.tool.plan;
 
-import static dev.catamaran.tool.release.NacosReleases.version;
-
 import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.tool.plan.Situation.Storage;
 import dev.catamaran.tool.plan.Way.Kind;
 import dev.catamaran.tool.plan.Way.Stop;
 import dev.catamaran.tool.release.NacosReleases;
+import dev.catamaran.tool.release.Strategy;
+import dev.catamaran.tool.release.Trait;
 import dev.catamaran.tool.release.UpgradePolicy;
-import dev.catamaran.tool.release.UpgradePolicy.Method;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,11 +19,8 @@ import java.util.stream.Stream;
  */
 public final class PathPlanner {
 
-    /** The last release that writes to both stores by default. */
-    private static final MemberVersion WITH_DOUBLE_WRITE = version("2.0.4");
-
-    /** Logs of RocksDB 5.18 that this release has run on can be used by 8.8. */
-    static final MemberVersion WITH_ROCKSDB_7 = version("2.2.3");
+    private static final MemberVersion WITH_DOUBLE_WRITE = NacosReleases.waypoint("double-write");
+    static final MemberVersion WITH_ROCKSDB_7 = NacosReleases.waypoint("rocksdb-7");
 
     private PathPlanner() {}
 
@@ -41,7 +37,7 @@ public final class PathPlanner {
             ways.add(new Way(Kind.DIRECT, List.of(), jumps, List.of()));
         }
         if (leavesOld(situation)) {
-            ways.add(DriverWays.of(situation, Method.STAGED));
+            ways.add(DriverWays.of(situation, Strategy.ofCluster(situation.from().text(), false)));
         }
         if (situation.standalone() || byDriver(situation).kind() == Kind.OFFLINE) {
             ways.add(byDriver(situation));
@@ -51,11 +47,11 @@ public final class PathPlanner {
 
     /** The way that {@code catamaran upgrade} would take, offline if only that is open. */
     public static Way byDriver(Situation s) {
-        Way usual = DriverWays.of(s, Method.of(s.standalone(), s.from()));
+        Way usual = DriverWays.of(s, s.strategy(false));
         if (usual.isOpen() || s.nodes() < 2) {
             return usual;
         }
-        Way offline = DriverWays.of(s, Method.OFFLINE);
+        Way offline = DriverWays.of(s, s.strategy(true));
         return offline.isOpen() ? offline : usual;
     }
 
@@ -68,11 +64,11 @@ public final class PathPlanner {
     }
 
     static boolean leavesOld(Situation s) {
-        return s.from().below2() && !s.to().below2();
+        return Trait.NACOS_1.test(s.from()) && Trait.SERVES_GRPC.test(s.to());
     }
 
     private static Way rolling(Situation s) {
-        Way driven = DriverWays.of(s, Method.of(s.standalone(), s.from()));
+        Way driven = DriverWays.of(s, s.strategy(false));
         if (driven.kind() == Kind.ROLLING && driven.isOpen()) {
             return driven;
         }
@@ -108,11 +104,11 @@ public final class PathPlanner {
         for (int i = 1; i < versions.size(); i++) {
             Situation here = s.at(versions.get(i - 1));
             MemberVersion next = versions.get(i);
-            if (i == 1 && mayStillWriteTwice(s) && next.minor() != s.from().minor()) {
+            if (i == 1 && mayStillWriteTwice(s) && !NacosReleases.isSameMinor(next, s.from())) {
                 hops.add(Hops.closeDoubleWrite(here, s.from()));
             }
             hops.add(Hops.roll(here, next));
-            if (here.from().below2() && !next.below2()) {
+            if (Trait.NACOS_1.test(here.from()) && Trait.SERVES_GRPC.test(next)) {
                 hops.add(Hops.closeDoubleWrite(here, next));
             }
         }
@@ -121,7 +117,7 @@ public final class PathPlanner {
 
     /** A cluster of 2.0 or 2.1 may still serve from its 1.x model, even if it was never 1.x. */
     private static boolean mayStillWriteTwice(Situation s) {
-        return !s.standalone() && NacosReleases.hasDoubleWrite(s.from());
+        return !s.standalone() && Trait.HAS_DOUBLE_WRITE.test(s.from());
     }
 
     /** What must be true before the wanted version starts, whichever way leads there. */
@@ -140,22 +136,23 @@ public final class PathPlanner {
     /** The releases that a roll by hand passes, the first and the last included. */
     private static List<MemberVersion> waypoints(Situation s) {
         List<MemberVersion> versions = new ArrayList<>(List.of(s.from()));
-        if (s.from().below2() && !NacosReleases.reads1xStoreByDefault(s.to())) {
+        if (Trait.NACOS_1.test(s.from()) && !Trait.READS_1X_STORE_BY_DEFAULT.test(s.to())) {
             versions.add(WITH_DOUBLE_WRITE);
         }
         if (NacosReleases.needsRebuiltLogs(versions.get(versions.size() - 1), s.to())) {
             versions.add(WITH_ROCKSDB_7);
         }
-        if (UpgradePolicy.needsLast2xFirst(s.from(), s.to())) {
-            versions.add(UpgradePolicy.PREFERRED_2X);
-        }
-        versions.add(s.to());
+        UpgradePolicy.route(Strategy.ofCluster(s.from().text(), false), s.from(), s.to())
+                .forEach(run -> versions.add(run.to()));
         return versions;
     }
 
     private static Way parallel(Situation s) {
         List<Stop> stops = new ArrayList<>(Stops.ofAnyMeaning(s, Stops::ofBoth));
-        if (stops.isEmpty() && s.to().below2() && s.from().below2() && !Stops.isDown(s)) {
+        if (stops.isEmpty()
+                && Trait.NACOS_1.test(s.to())
+                && Trait.NACOS_1.test(s.from())
+                && !Stops.isDown(s)) {
             stops.add(
                     new Stop(
                             "nothing-to-gain",

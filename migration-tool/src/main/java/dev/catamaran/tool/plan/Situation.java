@@ -3,6 +3,7 @@ package dev.catamaran.tool.plan;
 import static java.util.Objects.requireNonNull;
 
 import dev.catamaran.judgement.MemberVersion;
+import dev.catamaran.tool.release.Strategy;
 import java.util.List;
 import java.util.OptionalLong;
 
@@ -61,6 +62,13 @@ public record Situation(
 
     public MemberVersion to() {
         return target.newest();
+    }
+
+    /** The strategy with which the driver would begin. A cluster of one is no single server. */
+    Strategy strategy(boolean offline) {
+        return standalone
+                ? Strategy.of(1, from().text(), offline)
+                : Strategy.ofCluster(from().text(), offline);
     }
 
     /** The same cluster at another place of the way. */

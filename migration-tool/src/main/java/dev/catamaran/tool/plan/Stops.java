@@ -5,7 +5,7 @@ import dev.catamaran.tool.plan.Situation.Storage;
 import dev.catamaran.tool.plan.Way.Stop;
 import dev.catamaran.tool.release.DerbyRemedy;
 import dev.catamaran.tool.release.NacosReleases;
-import dev.catamaran.tool.release.NacosReleases.RocksDb;
+import dev.catamaran.tool.release.Trait;
 import dev.catamaran.tool.release.UpgradePolicy;
 import dev.catamaran.tool.release.UpgradePolicy.Obstacle;
 import java.util.ArrayList;
@@ -81,7 +81,7 @@ final class Stops {
         for (MemberVersion version : List.of(s.from(), s.to())) {
             UpgradePolicy.unlisted(version).map(Stops::of).ifPresent(stops::add);
         }
-        UpgradePolicy.losesConfigs(s.from(), s.to()).map(Stops::of).ifPresent(stops::add);
+
         if (s.from().compareTo(s.to()) == 0 && s.from().text().equals(s.to().text())) {
             stops.add(
                     new Stop(
@@ -97,7 +97,7 @@ final class Stops {
         goingDown(s).ifPresent(stops::add);
         for (int i = 1; i < versions.size(); i++) {
             // a standalone server of 1.x keeps no raft log
-            if (!(s.standalone() && versions.get(i - 1).below2())) {
+            if (!(s.standalone() && Trait.NACOS_1.test(versions.get(i - 1)))) {
                 rocks(versions.get(i - 1), versions.get(i)).ifPresent(stops::add);
             }
         }
@@ -122,7 +122,7 @@ final class Stops {
                                     + s.to()
                                     + " was ever measured: servers read what older ones wrote, and"
                                     + " promise nothing about what newer ones wrote"
-                                    + (!NacosReleases.isNacos3(s.from())
+                                    + (!Trait.NACOS_3.test(s.from())
                                             ? ""
                                             : "; 3.x also has raft groups and namespaces that 2.x"
                                                     + " does not know"),
@@ -133,9 +133,9 @@ final class Stops {
             stops.add(embedded());
         } else if (s.storage() == Storage.EMBEDDED
                 && s.nodes() > 1
-                && !s.from().below2()
+                && Trait.SERVES_GRPC.test(s.from())
                 && !isDown(s)
-                && (s.from().major() != s.to().major() || s.from().minor() != s.to().minor())) {
+                && !NacosReleases.isSameMinor(s.from(), s.to())) {
             stops.add(of(UpgradePolicy.EMBEDDED_STORAGE));
         }
         return stops;
@@ -146,10 +146,10 @@ final class Stops {
     }
 
     private static Optional<Stop> goingDown(Situation s) {
-        if (!isDown(s) || s.to().below2() == s.from().below2()) {
+        if (!isDown(s) || Trait.NACOS_1.test(s.to()) == Trait.NACOS_1.test(s.from())) {
             return Optional.empty();
         }
-        if (!NacosReleases.reads1xStore(s.from())) {
+        if (!Trait.READS_1X_STORE.test(s.from())) {
             return Optional.of(
                     new Stop(
                             "below-2.2",
@@ -170,8 +170,8 @@ final class Stops {
 
     /** A raft log written by a newer RocksDB looks empty, without an error, to an older one. */
     private static Optional<Stop> rocks(MemberVersion from, MemberVersion to) {
-        Optional<RocksDb> before = NacosReleases.rocksDb(from);
-        Optional<RocksDb> after = NacosReleases.rocksDb(to);
+        Optional<MemberVersion> before = NacosReleases.rocksDb(from);
+        Optional<MemberVersion> after = NacosReleases.rocksDb(to);
         if (before.isEmpty() || after.isEmpty() || after.get().compareTo(before.get()) >= 0) {
             return Optional.empty();
         }
@@ -193,11 +193,11 @@ final class Stops {
     /** What people try first: the wanted version on a 1.x home. */
     static Optional<Stop> ofJump(Situation s) {
         if (!ofBoth(s).isEmpty()
-                || !s.from().below2()
-                || NacosReleases.reads1xStoreByDefault(s.to())) {
+                || Trait.SERVES_GRPC.test(s.from())
+                || Trait.READS_1X_STORE_BY_DEFAULT.test(s.to())) {
             return Optional.empty();
         }
-        if (NacosReleases.reads1xStore(s.to())) {
+        if (Trait.READS_1X_STORE.test(s.to())) {
             return Optional.of(
                     new Stop(
                             "upgrade-switch-off",

@@ -53,13 +53,7 @@ public record VersionRange(String text, List<MemberVersion> releases) {
         }
         int major = Integer.parseInt(line.group(1));
         Optional<Integer> minor = Optional.ofNullable(line.group(2)).map(Integer::valueOf);
-        List<MemberVersion> releases =
-                NacosReleases.ALL.stream()
-                        .filter(
-                                one ->
-                                        one.major() == major
-                                                && one.minor() == minor.orElse(one.minor()))
-                        .toList();
+        List<MemberVersion> releases = NacosReleases.of(major, minor);
         return Optional.of(
                 releases.isEmpty()
                         ? of(new MemberVersion(major, minor.orElse(0), 0, text))

@@ -23,7 +23,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A file of records: a header line, then one line of JSON each ({@code docs/tool/export.md}).
+ * A file of records: a header line, then one line of JSON each ({@code docs/tool/copy-data.md}).
  * Written by {@code export}, read by {@code migrate} and {@code verify}.
  *
  * @param header the first line

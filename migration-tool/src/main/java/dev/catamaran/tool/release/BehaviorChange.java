@@ -32,7 +32,7 @@ public record BehaviorChange(
 
     private static List<BehaviorChange> load() {
         Map<String, Map<String, String>> all =
-                new Yaml().load(GeneratedDifferences.resource("behavior-changes.yaml"));
+                new Yaml().load(ReleaseTable.resource("behavior-changes.yaml"));
         return all.entrySet().stream().map(one -> of(one.getKey(), one.getValue())).toList();
     }
 

@@ -1,13 +1,7 @@
 package dev.catamaran.tool.release;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.catamaran.judgement.MemberVersion;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -218,7 +212,8 @@ public record GeneratedDifferences(String from, String to, boolean hasAdapter) {
     }
 
     private static List<Row> load() {
-        return (resource("generated-differences.txt") + resource("generated-channels.txt"))
+        return (ReleaseTable.resource("generated-differences.txt")
+                        + ReleaseTable.resource("generated-channels.txt"))
                 .lines()
                 .filter(line -> !line.startsWith("#"))
                 .map(line -> line.split(" ?\\| ", 2))
@@ -229,14 +224,5 @@ public record GeneratedDifferences(String from, String to, boolean hasAdapter) {
                                         columns[0].replaceFirst("\\S+ ?", ""),
                                         List.of(columns[1].split(" ", -1))))
                 .toList();
-    }
-
-    static String resource(String name) {
-        try (InputStream in =
-                Objects.requireNonNull(GeneratedDifferences.class.getResourceAsStream(name))) {
-            return new String(in.readAllBytes(), UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

@@ -1,51 +1,47 @@
 package dev.catamaran.tool.release;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.catamaran.judgement.MemberVersion;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
+import java.util.regex.Pattern;
 
 /**
- * The table of Nacos releases. Callers ask it a named question instead of comparing versions. The
- * facts come from the source of each tag up to 3.2.2, and from upgrade notes after that.
+ * Answers questions from the table of releases. Those about one release's behaviour are {@link
+ * Trait}s. No code outside this package names a version.
  */
 public final class NacosReleases {
 
-    /** Oldest first. A later patch of one of these minor releases needs no entry. */
+    private static final ReleaseTable TABLE = ReleaseTable.CURRENT;
+    private static final Pattern NUMBERS = Pattern.compile("\\d{1,6}\\.\\d{1,6}(\\.\\d{1,6})?");
+
+    /** Oldest first. */
     public static final List<MemberVersion> ALL =
-            Stream.of(
-                            """
-                            1.0.0 1.0.1 1.1.0 1.1.3 1.1.4 1.2.0 1.2.1 1.3.0 1.3.1 1.3.2
-                            1.4.0 1.4.1 1.4.2 1.4.3 1.4.4 1.4.5 1.4.6 1.4.7 1.4.8
-                            2.0.0 2.0.1 2.0.2 2.0.3 2.0.4 2.1.0 2.1.1 2.1.2 2.2.0 2.2.1 2.2.2 2.2.3
-                            2.3.0 2.3.1 2.3.2 2.4.0 2.4.1 2.4.2 2.4.3 2.5.0 2.5.1 2.5.2
-                            3.0.0 3.0.1 3.0.2 3.0.3 3.1.0 3.1.1 3.2.0 3.2.1 3.2.2 3.3.0
-                            """
-                                    .split("\\s+"))
-                    .map(NacosReleases::version)
+            TABLE.releases().stream().flatMap(minor -> minor.all().stream()).toList();
+
+    /** The releases that routes and advice name, oldest first. */
+    public static final List<MemberVersion> PREFERRED =
+            TABLE.releases().stream()
+                    .filter(ReleaseTable.Minor::preferred)
+                    .map(ReleaseTable.Minor::newest)
                     .toList();
 
-    /** The minor releases of {@link #ALL}, for messages. */
-    static final String LISTED = "1.0 to 1.4, 2.0 to 2.5 and 3.0 to 3.3";
+    /** For each minor release that the scenarios run, its patch. */
+    public static final List<String> TESTED =
+            TABLE.releases().stream().flatMap(minor -> minor.tested().stream()).toList();
 
-    /** The RocksDB of a release's raft logs, oldest first. */
-    public enum RocksDb {
-        V5("5.18"),
-        V6("6.22"),
-        V7("7.7"),
-        V8("8.8");
+    /**
+     * Something that an operator must prepare before an upgrade by hand enters these releases.
+     *
+     * @param database whether it concerns only an external database
+     */
+    public record Preparation(ReleaseRange releases, boolean database, String text) {}
 
-        private final String text;
-
-        RocksDb(String text) {
-            this.text = text;
-        }
-
-        public String text() {
-            return text;
-        }
-    }
+    public static final List<Preparation> PREPARATIONS = TABLE.preparations();
 
     private NacosReleases() {}
 
@@ -55,234 +51,134 @@ public final class NacosReleases {
                 .orElseThrow(() -> new IllegalArgumentException(text + " is no Nacos version"));
     }
 
+    /** The release that a server reports. A vendor's build may add anything after the numbers. */
+    public static Optional<MemberVersion> reported(String text) {
+        return MemberVersion.parse(text)
+                .or(() -> numbersIn(text).filter(numbers -> text.startsWith(numbers.text())));
+    }
+
+    /** The release that an archive's name or an image's tag suggests. */
+    public static Optional<MemberVersion> inName(String artifact) {
+        return numbersIn(artifact.replaceFirst("@.*", "").replaceFirst(".*[/:]", ""));
+    }
+
+    private static Optional<MemberVersion> numbersIn(String text) {
+        return NUMBERS.matcher(text).results().findFirst().map(found -> version(found.group()));
+    }
+
     /** Asks a question about a version that a server reports; false if the text is none. */
     public static boolean is(String text, Predicate<MemberVersion> question) {
-        return MemberVersion.parse(text).filter(question).isPresent();
+        return reported(text).filter(question).isPresent();
     }
 
     /** Whether the table has its minor release. Answers about any other are extrapolated. */
     public static boolean isListed(MemberVersion release) {
-        return ALL.stream()
-                .anyMatch(one -> one.major() == release.major() && one.minor() == release.minor());
+        return TABLE.minorOf(release).isPresent();
     }
 
-    /**
-     * Whether a reported version begins with one of the table's major releases, whatever follows.
-     */
+    /** Whether a reported version begins with one of the table's major releases. */
     public static boolean hasListedMajor(String text) {
-        return text.matches("[123]\\..*");
+        return ALL.stream().anyMatch(one -> text.startsWith(one.major() + "."));
+    }
+
+    public static boolean isSameMinor(MemberVersion one, MemberVersion other) {
+        return one.major() == other.major() && one.minor() == other.minor();
+    }
+
+    /** The listed releases of a major version, or of one of its minor versions. */
+    public static List<MemberVersion> of(int major, Optional<Integer> minor) {
+        return ALL.stream()
+                .filter(one -> one.major() == major && one.minor() == minor.orElse(one.minor()))
+                .toList();
     }
 
     /**
-     * Whether a server that reports this version has no route to tell how an instance was
-     * registered.
+     * The listed releases that meet a condition, as in {@code 1.3.0 to 1.3.2 or 2.0.2 to 3.3.2}.
      */
-    public static boolean hidesRegistrationProtocol(String text) {
-        return text.matches("(1|2\\.[01])\\..*");
-    }
-
-    /** Whether it listens at the two gRPC ports. */
-    public static boolean servesGrpc(MemberVersion release) {
-        return !release.below2();
-    }
-
-    /** Whether it rereads {@code nacos.core.member.fail-access-cnt} while it runs. */
-    public static boolean rereadsFailureThreshold(MemberVersion release) {
-        return since(release, "1.4.1");
-    }
-
-    /** Whether the upgrade of a single server can end at it. */
-    public static boolean canBeSingleTarget(MemberVersion release) {
-        return since(release, "2.5.0");
-    }
-
-    /** Empty before 1.3, which has no JRaft. */
-    public static Optional<RocksDb> rocksDb(MemberVersion release) {
-        if (!since(release, "1.3.0")) {
-            return Optional.empty();
+    public static String describe(Predicate<MemberVersion> included) {
+        List<String> spans = new ArrayList<>();
+        int first = 0;
+        for (int i = 0; i < ALL.size(); i++) {
+            if (!included.test(ALL.get(i))) {
+                first = i + 1;
+            } else if (i == ALL.size() - 1 || !included.test(ALL.get(i + 1))) {
+                spans.add(ALL.get(first) + (first == i ? "" : " to " + ALL.get(i)));
+            }
         }
-        if (between(release, "1.4.4", "2.0.0")) {
-            return Optional.of(RocksDb.V6);
+        return String.join(" or ", spans);
+    }
+
+    /** A release that matters to an upgrade by hand, by its name in the table. */
+    public static MemberVersion waypoint(String name) {
+        return version(requireNonNull(TABLE.waypoints().get(name), name));
+    }
+
+    /** Whether some release has shipped a file with this digest. */
+    public static boolean isStockFile(String path, String digest) {
+        return TABLE.stockFiles().getOrDefault(path, Map.of()).containsValue(digest);
+    }
+
+    /** The known defects for which another patch may be the better target. */
+    public static List<String> defectsOf(MemberVersion release) {
+        return TABLE.defects().stream()
+                .filter(defect -> defect.affected().contains(release))
+                .map(ReleaseTable.Defect::effect)
+                .toList();
+    }
+
+    /** The seconds in which one node stops as {@code from}, and is up as {@code to}. */
+    public static int replaceSeconds(MemberVersion from, MemberVersion to) {
+        return seconds(from).stop() + seconds(to).start();
+    }
+
+    private static ReleaseTable.Seconds seconds(MemberVersion release) {
+        ReleaseTable.Seconds found = TABLE.releases().get(0).seconds().orElseThrow();
+        for (ReleaseTable.Minor minor : TABLE.releases()) {
+            if (minor.all().get(0).compareTo(release) <= 0) {
+                found = minor.seconds().orElse(found);
+            }
         }
-        if (!since(release, "2.2.1")) {
-            return Optional.of(RocksDb.V5);
-        }
-        return Optional.of(since(release, "2.3.1") ? RocksDb.V8 : RocksDb.V7);
+        return found;
+    }
+
+    /** The version of the RocksDB that writes its raft logs; empty if it has no JRaft. */
+    public static Optional<MemberVersion> rocksDb(MemberVersion release) {
+        return TABLE.rocksdb().entrySet().stream()
+                .filter(line -> line.getValue().contains(release))
+                .map(line -> version(line.getKey()))
+                .findFirst();
     }
 
     /** Whether it reads raft logs that Catamaran's RocksDB wrote (spec: jraft-disk 6). */
     public static boolean readsRebuiltLogs(MemberVersion release) {
-        return rocksDb(release).filter(rocks -> rocks.compareTo(RocksDb.V7) >= 0).isPresent();
+        return rocksDb(release).filter(rocks -> rocks.major() >= 7).isPresent();
     }
 
     /** Whether the later release may refuse writes if it starts on the earlier one's raft logs. */
     public static boolean needsRebuiltLogs(MemberVersion from, MemberVersion to) {
-        return rocksDb(from).equals(Optional.of(RocksDb.V5))
-                && rocksDb(to).equals(Optional.of(RocksDb.V8));
-    }
-
-    /** Whether its files lack persistent records, so that only a running server has them all. */
-    public static boolean keepsRecordsOnlyInMemory(MemberVersion release) {
-        return between(release, "1.3.1", "1.4.0");
-    }
-
-    /** Whether a cluster of it keeps persistent records in JRaft, not in the 1.x raft. */
-    public static boolean keepsRecordsInJRaft(MemberVersion release) {
-        return since(release, "1.4.0");
-    }
-
-    /** Whether it starts on the 1.x raft, and changes to JRaft once its peers have reported. */
-    public static boolean changesRaftAfterStart(MemberVersion release) {
-        return between(release, "1.4.0", "2.0.0");
-    }
-
-    /** Whether it has the 1.x store beside the 2.x store. */
-    public static boolean hasDoubleWrite(MemberVersion release) {
-        return between(release, "2.0.0", "2.2.0");
-    }
-
-    /** Whether it has both stores, and its API tells which one serves. */
-    public static boolean reportsDoubleWrite(MemberVersion release) {
-        return hasDoubleWrite(release) && since(release, "2.0.2");
-    }
-
-    /** Whether it has both stores only with {@code nacos.core.support.upgrade.from.1x}. */
-    public static boolean hasOptionalDoubleWrite(MemberVersion release) {
-        return hasDoubleWrite(release) && since(release, "2.1.0");
-    }
-
-    /** Whether it can read the persistent records of 1.x. */
-    public static boolean reads1xStore(MemberVersion release) {
-        return release.below2() || hasDoubleWrite(release);
-    }
-
-    /** Whether it reads them with its default settings. */
-    public static boolean reads1xStoreByDefault(MemberVersion release) {
-        return reads1xStore(release) && !hasOptionalDoubleWrite(release);
-    }
-
-    /**
-     * Whether a release from 2.0 on answers "ok" to a persistent write that a former raft leader
-     * has refused.
-     */
-    public static boolean acknowledgesRefusedWrites(MemberVersion release) {
-        return !since(release, "2.0.4");
-    }
-
-    /** Whether clients send it persistent writes over gRPC, and not over HTTP. */
-    public static boolean takesPersistentWritesOverGrpc(MemberVersion release) {
-        return since(release, "2.3.0");
-    }
-
-    /** Whether it applies stored switches only with {@code nacos.naming.use-new-raft.first}. */
-    public static boolean ignoresStoredSwitches(MemberVersion release) {
-        return between(release, "2.2.0", "2.4.1");
-    }
-
-    /**
-     * Whether its replica of a gRPC client keeps the first revision that it got. If the client
-     * registers only after that, the replica expires in three minutes.
-     */
-    public static boolean keepsFirstClientRevision(MemberVersion release) {
-        return between(release, "2.1.2", "2.3.0");
-    }
-
-    /** Whether its console asks for a login even while logins are off. */
-    public static boolean alwaysShowsLoginPage(MemberVersion release) {
-        return !since(release, "2.2.2");
-    }
-
-    /** Whether it binds to LDAP as the user who logs in, without searching first. */
-    public static boolean bindsLdapUsersDirectly(MemberVersion release) {
-        return between(release, "2.0.0", "2.1.0");
-    }
-
-    /** Whether it needs Java 17, and has the v3 admin API and a port for the console. */
-    public static boolean isNacos3(MemberVersion release) {
-        return since(release, "3.0.0");
+        return rocksDb(from).filter(rocks -> rocks.major() == 5).isPresent()
+                && rocksDb(to).filter(rocks -> rocks.major() >= 8).isPresent();
     }
 
     /** Whether this upgrade changes the ID of the default namespace from "" to "public". */
     public static boolean renamesDefaultNamespace(MemberVersion from, MemberVersion to) {
-        return !isNacos3(from) && isNacos3(to);
-    }
-
-    /** Whether it looks for changed configs in its database every 30 s, not every six hours. */
-    public static boolean scansForConfigChanges(MemberVersion release) {
-        return since(release, "2.3.0");
-    }
-
-    /** Whether it copies the configs of the default namespace to their new ID. */
-    public static boolean migratesDefaultNamespace(MemberVersion release) {
-        return between(release, "3.0.0", "3.3.0");
-    }
-
-    /**
-     * Whether only its v1 routes pass an ephemeral instance on to the responsible server. Measured
-     * on 3.0.3 and 3.1.1; 3.2 has no v1 routes.
-     */
-    public static boolean forwardsOnlyV1Writes(MemberVersion release) {
-        return isNacos3(release) && servesHttpClients(release);
-    }
-
-    /** Whether it serves 1.x clients without an adapter. */
-    public static boolean servesHttpClients(MemberVersion release) {
-        return !since(release, "3.2.0");
+        return Trait.NACOS_3.isGained(from, to);
     }
 
     /**
      * Whether servers of the later release, once all run it, turn those of the earlier one away.
      */
     public static boolean locksOutEarlierServers(MemberVersion from, MemberVersion to) {
-        return renamesDefaultNamespace(from, to) || (!since(from, "3.2.4") && since(to, "3.2.4"));
-    }
-
-    /** Whether it skips stored HTTP health checks whose path or headers it does not allow. */
-    public static boolean skipsUnsafeHttpChecks(MemberVersion release) {
-        return between(release, "2.5.5", "3.0.0") || since(release, "3.3.0");
-    }
-
-    /** Whether a health check fails for an instance whose address is more than a plain host. */
-    public static boolean checksOnlyPlainHosts(MemberVersion release) {
-        return between(release, "2.5.4", "3.0.0") || since(release, "3.2.4");
-    }
-
-    /** Whether its authentication and database support are jars in the folder {@code plugins}. */
-    public static boolean shipsPlugins(MemberVersion release) {
-        return since(release, "3.2.0");
-    }
-
-    /** Whether LDAP works only if the operator adds {@code spring-ldap-core}. */
-    public static boolean lacksLdapLibrary(MemberVersion release) {
-        return since(release, "3.2.2");
-    }
-
-    /** Whether it hides the A2A agents of earlier releases, unless a setting says otherwise. */
-    public static boolean hidesEarlierAgents(MemberVersion release) {
-        return since(release, "3.3.0");
-    }
-
-    /** Whether it prefers the new names of the authentication and database settings. */
-    public static boolean renamesPluginSettings(MemberVersion release) {
-        return since(release, "3.3.0");
+        return Trait.NACOS_3.isGained(from, to) || Trait.AUTHENTICATES_RAFT.isGained(from, to);
     }
 
     /** Whether it may need tables or columns that only its own schema file tells. */
     public static boolean hasUnknownSchema(MemberVersion release) {
-        return since(release, "3.1.0") || !ALL.contains(release);
+        return !Trait.HAS_KNOWN_TABLES.test(release) || !ALL.contains(release);
     }
 
     /** The value for {@code schema --to}. Nacos 3.0 needs no table that 2.5 lacks. */
     public static String schemaVersion(MemberVersion release) {
-        return isNacos3(release) ? "2.5" : release.text();
-    }
-
-    static boolean since(MemberVersion release, String first) {
-        return release.compareTo(version(first)) >= 0;
-    }
-
-    /** The end is exclusive. */
-    static boolean between(MemberVersion release, String first, String end) {
-        return since(release, first) && !since(release, end);
+        return Trait.NACOS_3.test(release) ? "2.5" : release.text();
     }
 }

@@ -88,7 +88,8 @@ public final class ReleaseDifferences {
         MemberVersion version = NacosReleases.version(release);
         String answer = MISSING;
         for (Map.Entry<String, String> change : row.entrySet()) {
-            if (!change.getKey().equals(MEMBER) && NacosReleases.since(version, change.getKey())) {
+            if (!change.getKey().equals(MEMBER)
+                    && version.compareTo(NacosReleases.version(change.getKey())) >= 0) {
                 answer = change.getValue();
             }
         }

@@ -6,6 +6,7 @@ import dev.catamaran.registry.settings.SavedText;
 import dev.catamaran.tool.home.ServerJar;
 import dev.catamaran.tool.model.ClusterConf;
 import dev.catamaran.tool.release.DerbyRemedy;
+import dev.catamaran.tool.release.Trait;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -66,7 +67,7 @@ public record DatabaseSettings(
                 process.properties(),
                 Boolean.parseBoolean(options.get("nacos.standalone"))
                         || Boolean.parseBoolean(options.get("embeddedStorage")),
-                process.version().startsWith("1."),
+                Trait.NACOS_1.test(process.version()),
                 Optional.of(process));
     }
 
@@ -114,7 +115,7 @@ public record DatabaseSettings(
                 new NacosProperties(files, Map.of(), environment),
                 Files.isDirectory(home.resolve(DERBY_FOLDER)) && !isClusterWithoutDerby(home),
                 ServerJar.read(home.resolve(ServerJar.PATH))
-                        .filter(jar -> jar.version().toString().startsWith("1."))
+                        .filter(jar -> Trait.NACOS_1.test(jar.version()))
                         .isPresent(),
                 Optional.empty());
     }
@@ -175,13 +176,16 @@ public record DatabaseSettings(
     public boolean reads(String key) {
         String version = process.map(ProcessSettings::version).orElse("");
         if (key.equals("spring.sql.init.platform")) {
-            return !nacos1 && !version.matches("2\\.[01]\\..*");
+            return !nacos1 && !Trait.READS_ONLY_OLD_PLATFORM_KEY.test(version);
         }
         // before 2.3 it only hides a part of the console
-        if (key.equals(FUNCTION_MODE) || key.equals("nacos.deployment.type")) {
-            return !version.matches(key.equals(FUNCTION_MODE) ? "(1|2\\.[012])\\..*" : "[12]\\..*");
+        if (key.equals(FUNCTION_MODE)) {
+            return version.isEmpty() || Trait.RUNS_CONFIG_ALONE.test(version);
         }
-        String unread = version.matches("(1|2\\.0)\\..*") ? "plugin.nacos" : "default";
+        if (key.equals("nacos.deployment.type")) {
+            return version.isEmpty() || Trait.NACOS_3.test(version);
+        }
+        String unread = Trait.READS_DEFAULT_TOKEN_KEYS.test(version) ? "plugin.nacos" : "default";
         return version.isEmpty()
                 || !(key.startsWith("nacos.core.auth." + unread + ".token.")
                         || key.equals("server.contextPath"));
@@ -225,7 +229,7 @@ public record DatabaseSettings(
     public boolean direct() {
         return standalone()
                 || offline()
-                || process.filter(read -> read.version().matches("[23]\\..*")).isPresent();
+                || process.filter(read -> Trait.SERVES_GRPC.test(read.version())).isPresent();
     }
 
     /** Whether the configuration is in embedded Derby. */

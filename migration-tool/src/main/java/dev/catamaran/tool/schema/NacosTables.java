@@ -3,6 +3,7 @@ package dev.catamaran.tool.schema;
 import static java.util.stream.Collectors.joining;
 
 import dev.catamaran.judgement.MemberVersion;
+import dev.catamaran.tool.release.Trait;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -14,17 +15,18 @@ import java.util.stream.Stream;
  */
 public final class NacosTables {
 
-    static final MemberVersion FIRST = version("1.1.0");
-    static final MemberVersion LOGINS = version("1.2.0");
-    static final MemberVersion ENCRYPTION = version("2.1.0");
-    static final MemberVersion GRAY = version("2.5.0");
-    static final MemberVersion GRAY_ONLY = version("2.5.1");
+    static final MemberVersion FIRST = Trait.HAS_KNOWN_TABLES.first();
+    static final MemberVersion LOGINS = Trait.HAS_PERMISSIONS.first();
+    static final MemberVersion ENCRYPTION = Trait.HAS_ENCRYPTION_COLUMN.first();
+    static final MemberVersion GRAY = Trait.HAS_GRAY_TABLE.first();
+    static final MemberVersion GRAY_ONLY = Trait.HAS_ONLY_GRAY_TABLE.first();
 
     /** The last version that changed the tables. */
     public static final MemberVersion LATEST = GRAY_ONLY;
 
     /** The first version whose tables are not known. */
-    static final MemberVersion UNKNOWN = version("3.1.0");
+    static final MemberVersion UNKNOWN =
+            Trait.HAS_KNOWN_TABLES.releases().endAfter(FIRST).orElseThrow();
 
     static final String CONFIGS = "config_info";
 

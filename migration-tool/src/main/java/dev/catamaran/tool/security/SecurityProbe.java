@@ -12,6 +12,8 @@ import dev.catamaran.tool.live.nacos.ServerApi;
 import dev.catamaran.tool.live.nacos.ServerCall;
 import dev.catamaran.tool.live.nacos.ServerKind;
 import dev.catamaran.tool.live.nacos.ServerReply;
+import dev.catamaran.tool.release.NacosReleases;
+import dev.catamaran.tool.release.Trait;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
@@ -73,7 +75,7 @@ public final class SecurityProbe {
     private SecurityState read(String token) throws IOException {
         ServerApi.State state = new ServerApi(anonymous::probe).state();
         ServerKind kind =
-                state.version().matches("[12]\\..*")
+                NacosReleases.is(state.version(), Trait.NACOS_3.negate())
                         ? ServerKind.ANY_WITH_V1
                         : ServerKind.ANY_WITH_V3;
         if (state.version().isEmpty()) {

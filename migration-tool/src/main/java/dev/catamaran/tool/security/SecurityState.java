@@ -1,6 +1,8 @@
 package dev.catamaran.tool.security;
 
 import dev.catamaran.judgement.MemberVersion;
+import dev.catamaran.tool.release.Advisory;
+import dev.catamaran.tool.release.NacosReleases;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -58,10 +60,20 @@ public record SecurityState(
         return MemberVersion.parse(release).map(this::advisoriesOf).orElse(List.of());
     }
 
+    /** All lesser advisories share one remedy, so that they take one line. */
+    public String remedyOf(Advisory advisory) {
+        MemberVersion running = NacosReleases.version(release);
+        return advisories().stream()
+                .filter(one -> !advisory.isCritical() && !one.isCritical())
+                .max(Comparator.comparing(one -> one.fixFor(running)))
+                .orElse(advisory)
+                .remedy(running);
+    }
+
     /** The remedy of each open hole, by its title. */
     private Map<String, String> holes() {
         Map<String, String> holes = new LinkedHashMap<>();
-        advisories().forEach(one -> holes.put(one.title(), one.remedy()));
+        advisories().forEach(one -> holes.put(one.title(), remedyOf(one)));
         exposures.stream().sorted().forEach(one -> holes.put(one.title(), one.remedy()));
         return holes;
     }

@@ -510,7 +510,7 @@ class ExamineTest {
                                             VersionRange.parse("2.5"),
                                             ClusterAccess.ANONYMOUS)
                                     .text())
-                    .contains("catamaran schema apply --home HOME --to 2.5.2");
+                    .contains("catamaran schema apply --home HOME --to 2.5.5");
             assertThat(planned(server, "1.4.2")).containsExactly("logins-off");
         }
     }

@@ -7,6 +7,7 @@ import dev.catamaran.tool.plan.Situation.Storage;
 import dev.catamaran.tool.plan.Way.Kind;
 import dev.catamaran.tool.plan.Way.Stop;
 import dev.catamaran.tool.release.NacosReleases;
+import dev.catamaran.tool.release.Trait;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
@@ -92,7 +93,7 @@ class PathPlannerTest {
         assertThat(way(typed("2.2.x", "2.2.3"), Kind.ROLLING).isOpen()).isTrue();
         assertThat(ids(way(typed("2.3", "2.3.0"), Kind.ROLLING))).contains("rocksdb-downgrade");
         assertThat(ids(way(typed("1.5", "2.5"), Kind.PARALLEL))).containsExactly("unknown-version");
-        assertThat(typed("2.4.3", "2.5").to()).isEqualTo(v("2.5.2"));
+        assertThat(typed("2.4.3", "2.5").to()).isEqualTo(v("2.5.5"));
     }
 
     @Test
@@ -104,7 +105,7 @@ class PathPlannerTest {
         assertThat(VersionRange.parse("Nacos V2.2.0.1 ").orElseThrow().releases())
                 .containsExactly(v("2.2.0.1"));
         assertThat(VersionRange.ofHome("2.3.1 to 2.5").orElseThrow().span())
-                .isEqualTo("2.3.1 to 2.5.2");
+                .isEqualTo("2.3.1 to 2.5.5");
         assertThat(VersionRange.ofHome("1.0 to 1.3, or older").orElseThrow().span())
                 .isEqualTo("1.0.0 to 1.3.2");
         assertThat(VersionRange.ofHome("3.0 or later").orElseThrow().releases())
@@ -122,8 +123,8 @@ class PathPlannerTest {
 
     @Test
     void leavesOutAChangeThatTheTargetHasSuperseded() {
-        assertThat(PathText.of(situation("2.5.2", "3.1.1"))).contains("(410)");
-        assertThat(PathText.of(situation("2.5.2", "3.2.2")))
+        assertThat(PathText.of(situation("2.5.5", "3.1.1"))).contains("(410)");
+        assertThat(PathText.of(situation("2.5.5", "3.2.2")))
                 .contains("nacos-api-legacy-adapter")
                 .doesNotContain("(410)");
     }
@@ -156,7 +157,7 @@ class PathPlannerTest {
                 .extracting(command -> command.replaceAll(" +#.*", ""))
                 .containsExactly(
                         "catamaran schema apply --home HOME --to 2.2.3",
-                        "catamaran schema apply --home HOME --to 2.5.2");
+                        "catamaran schema apply --home HOME --to 2.5.5");
         assertThat(way(situation("1.4.2", "2.5.1"), Kind.PARALLEL).hops().get(0).commands().get(0))
                 .contains("schema apply --url JDBC_URL --to 2.5.1 --create");
     }
@@ -175,7 +176,7 @@ class PathPlannerTest {
 
         assertThat(staged.hops())
                 .extracting(hop -> hop.to().text())
-                .containsExactly("1.4.6", "2.5.2", "3.0.3");
+                .containsExactly("1.4.6", "2.5.5", "3.0.3");
         assertThat(staged.hops().get(0).noWayBack()).isFalse();
         assertThat(staged.hops().get(1).noWayBack()).isTrue();
         assertThat(PathText.of(situation("1.4.6", "2.5.1")))
@@ -277,16 +278,16 @@ class PathPlannerTest {
         assertThat(checksOf(rolling, "roll 2.0.4 to 2.2.3"))
                 .anyMatch(check -> check.contains("encrypted_data_key"))
                 .anyMatch(check -> check.contains("token.secret.key"));
-        assertThat(checksOf(rolling, "roll 2.2.3 to 2.5.2"))
+        assertThat(checksOf(rolling, "roll 2.2.3 to 2.5.5"))
                 .anyMatch(check -> check.contains("config_info_gray"));
-        assertThat(checksOf(rolling, "roll 2.5.2 to 3.0.3"))
+        assertThat(checksOf(rolling, "roll 2.5.5 to 3.0.3"))
                 .anyMatch(check -> check.contains("8080"))
                 .noneMatch(check -> check.contains("config_info_gray"));
     }
 
     @Test
     void readsALiveMemberWhereFilesDoNotHoldTheRecords() {
-        Way parallel = way(situation("1.3.2", "2.5.2"), Kind.PARALLEL);
+        Way parallel = way(situation("1.3.2", "2.5.5"), Kind.PARALLEL);
 
         assertThat(parallel.hops().get(1).commands())
                 .noneMatch(command -> command.contains("--from HOME"));
@@ -323,7 +324,7 @@ class PathPlannerTest {
                                     hop.to().below2() && rank(hop.to()) == 0
                                             ? 0
                                             : rank(hop.from()));
-                    assertThat(hop.from().below2() && !NacosReleases.reads1xStore(hop.to()))
+                    assertThat(hop.from().below2() && !Trait.READS_1X_STORE.test(hop.to()))
                             .as(where)
                             .isFalse();
                 }

@@ -2,6 +2,7 @@ package dev.catamaran.tool.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.catamaran.tool.release.Advisory;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

@@ -5,14 +5,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.catamaran.judgement.Phase;
 import dev.catamaran.registry.digest.RegistryTable;
-import dev.catamaran.tool.upgrade.JobProgress.StepResult;
+import dev.catamaran.tool.release.Strategy;
 import dev.catamaran.tool.upgrade.SimulatedCluster.Machine;
 import dev.catamaran.tool.upgrade.driver.Driver.Outcome;
 import dev.catamaran.tool.upgrade.driver.Driver.Result;
+import dev.catamaran.tool.upgrade.job.JobProgress;
+import dev.catamaran.tool.upgrade.job.JobProgress.StepResult;
+import dev.catamaran.tool.upgrade.job.Saved;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
 import dev.catamaran.tool.upgrade.plan.NodeState;
-import dev.catamaran.tool.upgrade.plan.Planner;
 import dev.catamaran.tool.upgrade.plan.Software;
+import dev.catamaran.tool.upgrade.port.Canary;
+import dev.catamaran.tool.upgrade.procedure.Upgrade;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -392,7 +396,7 @@ class DriverTest {
                                 NodeState.unread(
                                         "a:8848", Software.NACOS_1, "the login was refused")));
 
-        assertThat(Planner.obstacles(unread, run.observer().file())).isEmpty();
+        assertThat(Upgrade.of(Strategy.STAGED).obstacles(unread, run.observer().file())).isEmpty();
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade;
 
+import dev.catamaran.tool.upgrade.port.Ticker;
 import java.time.Duration;
 
 /** Virtual time for code that starts no thread. */

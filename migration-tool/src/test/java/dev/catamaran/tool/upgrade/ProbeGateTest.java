@@ -5,8 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.catamaran.tool.upgrade.driver.Admission;
 import dev.catamaran.tool.upgrade.driver.Driver;
 import dev.catamaran.tool.upgrade.file.CommandName;
+import dev.catamaran.tool.upgrade.hold.Holds;
+import dev.catamaran.tool.upgrade.job.JobProgress;
+import dev.catamaran.tool.upgrade.job.JobSpec;
+import dev.catamaran.tool.upgrade.observer.Observer;
 import dev.catamaran.tool.upgrade.plan.Step;
-import dev.catamaran.tool.upgrade.restart.Holds;
+import dev.catamaran.tool.upgrade.port.Platform;
+import dev.catamaran.tool.upgrade.port.PlatformInspector;
+import dev.catamaran.tool.upgrade.port.StepFailedException;
+import dev.catamaran.tool.upgrade.port.TrafficControl;
+import dev.catamaran.tool.upgrade.task.Options;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -50,15 +58,16 @@ class ProbeGateTest {
         run.undoesHarm = true;
         Observer observer = run.observer();
         JobProgress plan =
-                new Admission(observer, Optional.empty(), Optional.empty())
-                        .upgrade(run.cluster, Set.of());
+                new Admission(observer, run.cluster, Optional.empty(), Optional.empty(), Set.of())
+                        .begin(JobSpec.Purpose.UPGRADE)
+                        .orElseThrow();
         Platform platform =
                 new Probed(
                         run.cluster,
                         run.cluster.nowMs() + 30 * 60_000,
                         Duration.ofMinutes(delayMinutes));
-        Driver.Options options =
-                new Driver.Options(
+        Options options =
+                new Options(
                         Optional.empty(),
                         false,
                         false,

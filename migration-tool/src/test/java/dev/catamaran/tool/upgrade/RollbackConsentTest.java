@@ -27,7 +27,7 @@ class RollbackConsentTest {
         cluster.swaps.begin("1.4.2", "2.5.1");
         cluster.swaps.offline = true;
         cluster.dropsCalls = false;
-        run.targetRelease = Optional.of("2.5.1");
+        cluster.swaps.targetOfSilentServer = Optional.of("2.5.1");
         assertThat(run.upgrade().outcome()).isEqualTo(Outcome.UPGRADED);
         InstanceKey key =
                 new InstanceKey(

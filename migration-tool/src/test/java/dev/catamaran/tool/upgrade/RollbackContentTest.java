@@ -50,7 +50,7 @@ class RollbackContentTest {
     void aServerThatIsDownKeepsItsConfigsButIsNotReportedAsCompared() {
         Simulation run = singleWithImport();
         run.cluster.machines.get(0).process = Software.NONE;
-        run.targetRelease = Optional.of("3.0.3");
+        run.cluster.swaps.targetOfSilentServer = Optional.of("3.0.3");
         assertThat(run.rollback().progress().differences())
                 .singleElement()
                 .asString()

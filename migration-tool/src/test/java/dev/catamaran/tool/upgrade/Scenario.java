@@ -1,6 +1,6 @@
 package dev.catamaran.tool.upgrade;
 
-import dev.catamaran.tool.upgrade.file.Way;
+import dev.catamaran.tool.release.Strategy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,7 +13,12 @@ import java.util.stream.Stream;
 
 /** A row of the table of scenarios, which the tests on real servers read too. */
 public record Scenario(
-        String setup, Way way, Direction direction, String from, String to, Set<Option> options) {
+        String setup,
+        Strategy way,
+        Direction direction,
+        String from,
+        String to,
+        Set<Option> options) {
 
     private static final Path TABLE =
             Path.of("../testcontainers-it/src/test/resources/scenarios.csv");
@@ -61,7 +66,7 @@ public record Scenario(
     }
 
     private static Scenario of(UnaryOperator<String> column) {
-        Way way = Way.valueOf(column.apply("way").toUpperCase(Locale.ROOT));
+        Strategy way = Strategy.valueOf(column.apply("way").toUpperCase(Locale.ROOT));
         return new Scenario(
                 column.apply("setup"),
                 way,
@@ -69,13 +74,16 @@ public record Scenario(
                 column.apply("from"),
                 column.apply("to"),
                 Stream.of(Option.values())
-                        .filter(option -> way != Way.SINGLE && option.isIn(column.apply("options")))
+                        .filter(
+                                option ->
+                                        way != Strategy.SINGLE
+                                                && option.isIn(column.apply("options")))
                         .collect(Collectors.toSet()));
     }
 
     /** The table has only one such row for each deployment, so it runs in every direction. */
     private Stream<Scenario> directions() {
-        return way == Way.OFFLINE || has(Option.DELETED_PODS)
+        return way == Strategy.OFFLINE || has(Option.DELETED_PODS)
                 ? Stream.of(Direction.FORWARD, Direction.UNDO, Direction.ROLLBACK)
                         .map(one -> new Scenario(setup, way, one, from, to, options))
                 : Stream.of(this);
@@ -86,14 +94,14 @@ public record Scenario(
     }
 
     public int nodes() {
-        if (way == Way.SINGLE) {
+        if (way == Strategy.SINGLE) {
             return 1;
         }
         return has(Option.TWO_SERVERS) ? 2 : 3;
     }
 
     public boolean usesMysql() {
-        return way != Way.SINGLE && !has(Option.DERBY);
+        return way != Strategy.SINGLE && !has(Option.DERBY);
     }
 
     @Override

@@ -4,14 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.catamaran.tool.home.HomeCopy;
+import dev.catamaran.tool.release.Strategy;
 import dev.catamaran.tool.upgrade.Faults.Point;
 import dev.catamaran.tool.upgrade.Scenario.Direction;
 import dev.catamaran.tool.upgrade.Scenario.Option;
 import dev.catamaran.tool.upgrade.ScenarioRun.Recovery;
 import dev.catamaran.tool.upgrade.driver.Driver;
 import dev.catamaran.tool.upgrade.file.CommandName;
-import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.plan.Step;
+import dev.catamaran.tool.upgrade.port.Platform;
+import dev.catamaran.tool.upgrade.port.PlatformInspector;
+import dev.catamaran.tool.upgrade.port.StepFailedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -73,7 +76,7 @@ public abstract class ScenarioContract {
     }
 
     /** Later rows of a combination only vary its releases, and get no sample of faults. */
-    private Scenario firstRow(Way way, Direction direction, Set<Option> options)
+    private Scenario firstRow(Strategy way, Direction direction, Set<Option> options)
             throws IOException {
         return rows().stream()
                 .filter(one -> one.way() == way && one.direction() == direction)
@@ -97,7 +100,7 @@ public abstract class ScenarioContract {
 
     /** Replays a fault that once exposed a bug, whatever the sample holds. */
     protected void survivesKillAfter(
-            String call, Way way, Direction direction, boolean rollsBack, Option... options)
+            String call, Strategy way, Direction direction, boolean rollsBack, Option... options)
             throws Exception {
         survives(Faults.Kind.KILL_AFTER, call, 0, way, direction, rollsBack, options);
     }
@@ -107,7 +110,7 @@ public abstract class ScenarioContract {
             Faults.Kind kind,
             String call,
             int step,
-            Way way,
+            Strategy way,
             Direction direction,
             boolean rollsBack,
             Option... options)
@@ -121,7 +124,8 @@ public abstract class ScenarioContract {
     }
 
     /** Runs a scenario without a fault, on a set-up that a test has changed. */
-    protected void passes(Way way, Direction direction, String from, String to, Option... options)
+    protected void passes(
+            Strategy way, Direction direction, String from, String to, Option... options)
             throws Exception {
         play(
                 new Scenario(name(), way, direction, from, to, Set.of(options)),
@@ -134,7 +138,12 @@ public abstract class ScenarioContract {
         ScenarioRun run =
                 new ScenarioRun(
                         new Scenario(
-                                name(), Way.SINGLE, Direction.FORWARD, "2.2.3", "2.5.2", Set.of()),
+                                name(),
+                                Strategy.SINGLE,
+                                Direction.FORWARD,
+                                "2.2.3",
+                                "2.5.2",
+                                Set.of()),
                         folders,
                         Optional.empty());
         return run.upgradeOnce(create(run));
@@ -246,7 +255,7 @@ public abstract class ScenarioContract {
                 throws StepFailedException, InterruptedException {
             if (name == CommandName.PREPARE_NEW || name == CommandName.PREPARE_NACOS2) {
                 real.run(
-                        step.isStaged() ? CommandName.START_NACOS2 : CommandName.START_NEW,
+                        step.to().isEmpty() ? CommandName.START_NACOS2 : CommandName.START_NEW,
                         address,
                         step);
             }

@@ -7,14 +7,16 @@ import dev.catamaran.tool.live.Credentials;
 import dev.catamaran.tool.live.HostNames;
 import dev.catamaran.tool.live.ServerAddress;
 import dev.catamaran.tool.model.Member;
+import dev.catamaran.tool.release.Strategy;
 import dev.catamaran.tool.upgrade.Scenario.Option;
 import dev.catamaran.tool.upgrade.driver.Driver;
 import dev.catamaran.tool.upgrade.driver.Driver.Outcome;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
 import dev.catamaran.tool.upgrade.file.UpgradeFileReader;
-import dev.catamaran.tool.upgrade.file.Way;
+import dev.catamaran.tool.upgrade.job.Mark;
 import dev.catamaran.tool.upgrade.platform.PlatformContext;
 import dev.catamaran.tool.upgrade.platform.TrialClient;
+import dev.catamaran.tool.upgrade.port.Platform;
 import dev.catamaran.tool.upgrade.process.CommandProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -135,7 +137,7 @@ public final class ScenarioRun {
                                     : pause(false),
                             rollback());
             case UNDO ->
-                    scenario.way() == Way.STAGED
+                    scenario.way() == Strategy.STAGED
                             ? List.of(
                                     new Stage(Outcome.UNDONE, Setup.MEMBER, scenario.from(), true),
                                     new Stage(Outcome.UNDONE, scenario.to(), Setup.MEMBER, true),
@@ -292,10 +294,10 @@ public final class ScenarioRun {
         cluster.restarts.hasFilter = false;
         cluster.hook = what -> faults.beforeClusterEvent(what.equals("pause"));
         cluster.machines.forEach(machine -> machine.version = scenario.from());
-        if (scenario.way() != Way.STAGED) {
+        if (scenario.way() != Strategy.STAGED) {
             cluster.swaps.begin(scenario.from());
         }
-        cluster.swaps.offline = scenario.way() == Way.OFFLINE;
+        cluster.swaps.offline = scenario.way() == Strategy.OFFLINE;
         operator = new Simulation(cluster, "anna");
         operator.file = Optional.of(file);
         operator.accepted = accepted;
@@ -310,7 +312,7 @@ public final class ScenarioRun {
         faults.beginRun(stage.withFaults() && !faults.hasStruck());
         processes.hanging = stage.hanging();
         operator.until =
-                Optional.of(scenario.way() == Way.STAGED ? "jraft" : "roll-2")
+                Optional.of(scenario.way() == Strategy.STAGED ? "jraft" : "roll-2")
                         .filter(step -> stage.outcome() == Outcome.PAUSED);
         job = Files.createDirectories(folder.resolve("job-" + operator.nextJob()));
         operator.carriedFile = Optional.of(CommandProcess.carriedFile(job));

@@ -2,8 +2,8 @@ package dev.catamaran.tool.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.catamaran.tool.release.Strategy;
 import dev.catamaran.tool.upgrade.Scenario.Direction;
-import dev.catamaran.tool.upgrade.file.Way;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
@@ -17,7 +17,7 @@ class ScenarioTableTest {
     void hasEveryCombinationOfSetupWayAndDirection() throws IOException {
         Set<List<Object>> expected = new HashSet<>();
         for (Direction direction : List.of(Direction.FORWARD, Direction.UNDO, Direction.ROLLBACK)) {
-            expected.add(List.of("commands", Way.STAGED, direction));
+            expected.add(List.of("commands", Strategy.STAGED, direction));
             for (String setup :
                     List.of(
                             "hosts-in-place",
@@ -25,9 +25,9 @@ class ScenarioTableTest {
                             "docker",
                             "compose",
                             "kubernetes")) {
-                Stream.of(Way.STAGED, Way.ROLLING, Way.SINGLE, Way.OFFLINE)
+                Stream.of(Strategy.STAGED, Strategy.ROLLING, Strategy.SINGLE, Strategy.OFFLINE)
                         .forEach(way -> expected.add(List.of(setup, way, direction)));
-                expected.add(List.of(setup, Way.ROLLING, Direction.RESTART));
+                expected.add(List.of(setup, Strategy.ROLLING, Direction.RESTART));
             }
         }
 

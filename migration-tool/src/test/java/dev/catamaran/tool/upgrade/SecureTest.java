@@ -42,7 +42,7 @@ class SecureTest {
         return result.progress().steps().stream().map(Step::name).toList();
     }
 
-    private static void assertSecured(SimulatedCluster cluster, String when) {
+    static void assertSecured(SimulatedCluster cluster, String when) {
         cluster.advance(700_000);
         for (SimulatedCluster.Machine machine : cluster.machines) {
             assertThat(cluster.security(machine.address).exposures()).as(when).isEmpty();
@@ -77,7 +77,7 @@ class SecureTest {
         assertSecured(run.cluster, "at the end");
         assertThat(run.cluster.security.openMs).isBetween(90_000L, 105_000L);
         assertThat(run.cluster.violations).isEmpty();
-        assertThat(run.secure().message()).isEqualTo("nothing to secure");
+        assertThat(run.secure().message()).isEqualTo("nothing to do");
     }
 
     @Test
@@ -193,7 +193,7 @@ class SecureTest {
             second.takeOver = true;
             Result result = second.secure();
 
-            if (!result.message().equals("nothing to secure")) {
+            if (!result.message().equals("nothing to do")) {
                 assertThat(result.outcome())
                         .as("point %d: %s", point, result.message())
                         .isEqualTo(Outcome.SECURED);

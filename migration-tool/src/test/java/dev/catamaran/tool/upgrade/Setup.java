@@ -1,6 +1,7 @@
 package dev.catamaran.tool.upgrade;
 
 import dev.catamaran.tool.upgrade.platform.PlatformContext;
+import dev.catamaran.tool.upgrade.port.Platform;
 import dev.catamaran.tool.upgrade.process.ProgramRunner;
 import java.io.IOException;
 import java.time.Duration;

@@ -27,6 +27,16 @@ import dev.catamaran.tool.upgrade.plan.Inventory;
 import dev.catamaran.tool.upgrade.plan.NodeState;
 import dev.catamaran.tool.upgrade.plan.Software;
 import dev.catamaran.tool.upgrade.plan.Step;
+import dev.catamaran.tool.upgrade.port.Canary;
+import dev.catamaran.tool.upgrade.port.ClusterClient;
+import dev.catamaran.tool.upgrade.port.ContentClient;
+import dev.catamaran.tool.upgrade.port.Platform;
+import dev.catamaran.tool.upgrade.port.PlatformInspector;
+import dev.catamaran.tool.upgrade.port.RestartClient;
+import dev.catamaran.tool.upgrade.port.StepFailedException;
+import dev.catamaran.tool.upgrade.port.SwapClient;
+import dev.catamaran.tool.upgrade.port.Ticker;
+import dev.catamaran.tool.upgrade.port.TrafficControl;
 import dev.catamaran.tool.upgrade.settings.SecuritySettings;
 import dev.catamaran.tool.upgrade.settings.SettingsControl;
 import dev.catamaran.tool.upgrade.settings.StoredVariables;
@@ -690,10 +700,20 @@ final class SimulatedCluster implements ClusterClient, Platform, PlatformInspect
                                 List.of(),
                                 List.of(),
                                 List.of(),
-                                swaps.releases,
+                                swaps.releases.isEmpty() ? List.of() : List.of(swaps.target),
                                 swaps.usesDerby(),
                                 Map.of(),
                                 extensions));
+    }
+
+    @Override
+    public String releaseIn(String artifact) {
+        return artifact;
+    }
+
+    @Override
+    public Optional<String> targetRelease() {
+        return swaps.targetOfSilentServer;
     }
 
     Extensions extensions = Extensions.NONE;

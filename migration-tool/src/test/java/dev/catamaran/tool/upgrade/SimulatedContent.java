@@ -5,6 +5,8 @@ import dev.catamaran.tool.model.config.ConfigKey;
 import dev.catamaran.tool.model.config.ContentKey;
 import dev.catamaran.tool.records.ExportHeader;
 import dev.catamaran.tool.upgrade.plan.Content;
+import dev.catamaran.tool.upgrade.port.ContentClient;
+import dev.catamaran.tool.upgrade.port.ContentClient.StoredConfig;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;

@@ -5,7 +5,7 @@ import static dev.catamaran.tool.upgrade.SimulatedProcesses.RECORDS;
 import dev.catamaran.tool.upgrade.Setup.Data;
 import dev.catamaran.tool.upgrade.Setup.Server;
 import dev.catamaran.tool.upgrade.SimulatedCluster.Machine;
-import dev.catamaran.tool.upgrade.TrafficControl.Access;
+import dev.catamaran.tool.upgrade.port.TrafficControl.Access;
 import dev.catamaran.tool.upgrade.process.CommandProcess;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,11 +2,11 @@ package dev.catamaran.tool.upgrade;
 
 import dev.catamaran.judgement.Phase;
 import dev.catamaran.registry.digest.RegistryTable;
+import dev.catamaran.tool.release.Strategy;
 import dev.catamaran.tool.upgrade.Scenario.Option;
 import dev.catamaran.tool.upgrade.Setup.Data;
 import dev.catamaran.tool.upgrade.Setup.Server;
 import dev.catamaran.tool.upgrade.SimulatedCluster.Machine;
-import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.plan.Software;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -112,7 +112,7 @@ public final class SimulatedProcesses {
                 }
             }
         }
-        if (scenario.way() == Way.STAGED
+        if (scenario.way() == Strategy.STAGED
                 && setup.server(cluster.companion).isPresent() != cluster.companionRuns) {
             cluster.setCompanion(!cluster.companionRuns);
         }
@@ -120,7 +120,7 @@ public final class SimulatedProcesses {
 
     /** Has every server that answers write to its data, which makes each earlier copy stale. */
     void write() throws IOException {
-        if (scenario.way() == Way.OFFLINE) {
+        if (scenario.way() == Strategy.OFFLINE) {
             log.write(running);
             return;
         }
@@ -131,7 +131,7 @@ public final class SimulatedProcesses {
                 writes.add(new Write(machine.address, server.release(), line));
                 stored.put(line, machine.records);
                 append(server.data(), line);
-                if (scenario.way() == Way.SINGLE) {
+                if (scenario.way() == Strategy.SINGLE) {
                     server.data().write(DERBY, line);
                 }
             }
@@ -175,7 +175,7 @@ public final class SimulatedProcesses {
     }
 
     private void start(Machine machine, Server server) throws IOException {
-        if (scenario.way() == Way.ROLLING) {
+        if (scenario.way() == Strategy.ROLLING) {
             receiveFromLeader(machine, server);
         }
         List<String> lines = server.data().read(RECORDS).lines().toList();
@@ -268,7 +268,7 @@ public final class SimulatedProcesses {
                         write.release().equals(scenario.from())
                                 || server.release().equals(scenario.to()));
 
-        if (scenario.way() == Way.SINGLE) {
+        if (scenario.way() == Strategy.SINGLE) {
             cluster.forbid(
                     !lastWrite(machine, write -> true)
                             .orElseThrow()

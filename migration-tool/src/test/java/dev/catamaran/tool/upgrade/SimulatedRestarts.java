@@ -7,10 +7,12 @@ import dev.catamaran.registry.records.LegacyExtras;
 import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.tool.model.config.ConfigKey;
 import dev.catamaran.tool.upgrade.SimulatedCluster.Machine;
-import dev.catamaran.tool.upgrade.TrafficControl.Access;
 import dev.catamaran.tool.upgrade.plan.ClientMove;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import dev.catamaran.tool.upgrade.plan.Software;
+import dev.catamaran.tool.upgrade.port.RestartClient;
+import dev.catamaran.tool.upgrade.port.TrafficControl;
+import dev.catamaran.tool.upgrade.port.TrafficControl.Access;
 import dev.catamaran.tool.upgrade.settings.TemporarySetting;
 import java.io.IOException;
 import java.time.Duration;
@@ -235,7 +237,9 @@ final class SimulatedRestarts implements RestartClient, TrafficControl {
                     filters() && access(machine.address) == Access.EVERYONE,
                     "clients reached a starting server");
             cluster.forbid(
+                    // an offline upgrade admits no write until all servers answer
                     filters()
+                            && !cluster.swaps.offline
                             && machine.version.startsWith("3.")
                             && access(machine.address) != Access.HTTP_PEERS
                             && access(machine.address) != Access.STARTING,

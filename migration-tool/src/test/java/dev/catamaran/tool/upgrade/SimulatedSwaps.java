@@ -10,12 +10,16 @@ import dev.catamaran.tool.upgrade.plan.RecordChanges;
 import dev.catamaran.tool.upgrade.plan.Software;
 import dev.catamaran.tool.upgrade.plan.Step;
 import dev.catamaran.tool.upgrade.plan.Stores;
+import dev.catamaran.tool.upgrade.port.Canary;
+import dev.catamaran.tool.upgrade.port.SwapClient;
+import dev.catamaran.tool.upgrade.port.TrafficControl;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
@@ -24,7 +28,14 @@ import java.util.stream.Collectors;
 final class SimulatedSwaps implements SwapClient {
     private final SimulatedCluster cluster;
 
+    /** The targets of the route, and that of its current job. */
     List<String> releases = List.of();
+
+    String target = "";
+
+    /** What the platform knows of a server that no longer starts. */
+    Optional<String> targetOfSilentServer = Optional.empty();
+
     List<Client> clients = List.of();
     Stores stores = Stores.CLOSED;
 
@@ -114,6 +125,7 @@ final class SimulatedSwaps implements SwapClient {
 
     void begin(String release, String... supplied) {
         releases = List.of(supplied);
+        target = releases.isEmpty() ? "" : releases.get(0);
         for (SimulatedCluster.Machine machine : cluster.machines) {
             machine.version = release;
             machine.process = software(release);
@@ -138,6 +150,8 @@ final class SimulatedSwaps implements SwapClient {
     }
 
     private void applyOffline(CommandName name, SimulatedCluster.Machine machine, Step step) {
+        // each target has its own copy of the earlier data
+        homes.values().removeIf(one -> !one.copiedFor().equals(step.to()));
         Home home = homes.get(machine.address);
         if (name.key().matches("(pack|prepare|return|put)-.*")) {
             cluster.machines.forEach(cluster::stopped);

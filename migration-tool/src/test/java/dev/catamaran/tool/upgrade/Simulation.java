@@ -2,8 +2,10 @@ package dev.catamaran.tool.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.tool.model.Member;
+import dev.catamaran.tool.release.Strategy;
 import dev.catamaran.tool.upgrade.driver.Admission;
 import dev.catamaran.tool.upgrade.driver.Driver;
 import dev.catamaran.tool.upgrade.driver.Driver.Outcome;
@@ -11,11 +13,25 @@ import dev.catamaran.tool.upgrade.driver.Driver.Result;
 import dev.catamaran.tool.upgrade.driver.InheritedJob;
 import dev.catamaran.tool.upgrade.file.Example;
 import dev.catamaran.tool.upgrade.file.InvalidFileException;
+import dev.catamaran.tool.upgrade.file.TargetPlugins;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
 import dev.catamaran.tool.upgrade.file.UpgradeFileReader;
-import dev.catamaran.tool.upgrade.file.Way;
+import dev.catamaran.tool.upgrade.hold.Holds;
+import dev.catamaran.tool.upgrade.job.JobProgress;
+import dev.catamaran.tool.upgrade.job.JobSpec;
+import dev.catamaran.tool.upgrade.job.JobSpec.Purpose;
+import dev.catamaran.tool.upgrade.job.JobStore;
+import dev.catamaran.tool.upgrade.job.Mark;
+import dev.catamaran.tool.upgrade.job.Saved;
+import dev.catamaran.tool.upgrade.observer.Observer;
 import dev.catamaran.tool.upgrade.plan.Software;
-import dev.catamaran.tool.upgrade.restart.Holds;
+import dev.catamaran.tool.upgrade.port.ContentClient;
+import dev.catamaran.tool.upgrade.port.Platform;
+import dev.catamaran.tool.upgrade.port.StepFailedException;
+import dev.catamaran.tool.upgrade.port.TrafficControl;
+import dev.catamaran.tool.upgrade.procedure.SingleRestart;
+import dev.catamaran.tool.upgrade.route.Route;
+import dev.catamaran.tool.upgrade.task.Options;
 import dev.catamaran.tool.upgrade.watch.Event;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -50,7 +66,7 @@ public final class Simulation implements JobStore {
     Optional<Merger> merger = Optional.empty();
 
     Optional<String> until = Optional.empty();
-    Optional<String> targetRelease = Optional.empty();
+
     boolean confirms = true;
     boolean acceptMissing;
     boolean restoreEdits;
@@ -65,6 +81,7 @@ public final class Simulation implements JobStore {
     private final String operator;
     private int jobs;
     private @Nullable JobProgress saved;
+    private Optional<JobSpec> ended = Optional.empty();
     final Map<Saved<?>, Object> files = new HashMap<>();
     Holds holds = Holds.OF_DRIVER;
     private Optional<RegistryTable> export = Optional.empty();
@@ -103,38 +120,46 @@ public final class Simulation implements JobStore {
                 });
     }
 
+    /** Takes the next job of the route. */
     Result upgrade() {
-        return run(admission -> admission.upgrade(platform, accepted));
+        return run(true, admission -> admission.begin(Purpose.UPGRADE));
+    }
+
+    /** Takes all jobs of the route that are left. */
+    Result upgradeToTheEnd() {
+        Result result = upgrade();
+        List<String> route = cluster.swaps.releases;
+        return result.outcome() == Outcome.UPGRADED
+                        && !result.progress().spec().to().equals(route.get(route.size() - 1))
+                ? upgradeToTheEnd()
+                : result;
     }
 
     /** Also of a single server, as the handover asks for it. */
     Result restartAny() {
-        return run(admission -> admission.restartAny(platform, accepted));
+        return run(
+                false,
+                admission ->
+                        hasUnfinishedJob() || observer().addresses().size() > 1
+                                ? admission.begin(Purpose.RESTART)
+                                : Optional.of(SingleRestart.of(admission)));
     }
 
     Result secure() {
-        return run(
-                admission -> {
-                    try {
-                        return admission
-                                .secure(platform, accepted)
-                                .orElseThrow(() -> new StepFailedException("nothing to secure"));
-                    } catch (IOException e) {
-                        throw new AssertionError(e);
-                    }
-                });
+        return run(false, admission -> admission.begin(Purpose.SECURE));
     }
 
     Result restart() {
-        return run(admission -> admission.restart(platform, accepted));
+        return run(false, admission -> admission.begin(Purpose.RESTART));
+    }
+
+    Result handover() {
+        return run(false, admission -> admission.begin(Purpose.HANDOVER));
     }
 
     Result rollback() {
         cluster.mayStopAll = true;
-        return run(
-                admission ->
-                        admission.rollback(
-                                () -> targetRelease.or(platform.inspector()::targetRelease)));
+        return run(false, admission -> Optional.of(admission.rollback()));
     }
 
     /** The number of the job that the next run resumes or begins. */
@@ -161,7 +186,12 @@ public final class Simulation implements JobStore {
     private UpgradeFile exampleFile() {
         int size = cluster.machines.size();
         UpgradeFile file = file(Math.max(3, size), undoesHarm ? "on-harm: undo" : "");
-        if (!cluster.swaps.releases.isEmpty()) {
+        // an archive has the name of its release
+        List<TargetPlugins> targets =
+                cluster.swaps.releases.stream()
+                        .map(release -> new TargetPlugins(release, List.of()))
+                        .toList();
+        if (!targets.isEmpty()) {
             file =
                     new UpgradeFile(
                             file.nodes().subList(0, size),
@@ -173,15 +203,14 @@ public final class Simulation implements JobStore {
                             undoesHarm,
                             Optional.empty(),
                             size == 1
-                                    ? Way.SINGLE
-                                    : cluster.swaps.offline ? Way.OFFLINE : Way.ROLLING,
+                                    ? Strategy.SINGLE
+                                    : cluster.swaps.offline ? Strategy.OFFLINE : Strategy.ROLLING,
                             List.of(),
                             true,
                             true,
-                            Optional.empty(),
+                            targets.subList(1, targets.size()),
                             file.rateLimit(),
-                            file.plugins(),
-                            file.thenPlugins());
+                            targets.get(0));
         }
         return file;
     }
@@ -215,12 +244,14 @@ public final class Simulation implements JobStore {
     }
 
     private interface Verb {
-        JobProgress admit(Admission admission) throws StepFailedException, InterruptedException;
+        Optional<JobProgress> admit(Admission admission)
+                throws IOException, StepFailedException, InterruptedException;
     }
 
-    private Result run(Verb verb) {
+    private Result run(boolean goesOn, Verb verb) {
         Observer observer = observer();
         JobProgress progress;
+        Route.Due due;
         try {
             Optional<Admission.Unfinished> own =
                     Optional.ofNullable(saved).map(it -> new Admission.Unfinished(id(), it));
@@ -230,12 +261,33 @@ public final class Simulation implements JobStore {
                                     InheritedJob.find(
                                             observer, platform.inspector(), own, accepted))
                             : Optional.empty();
-            progress = verb.admit(new Admission(observer, own, inherited));
-        } catch (StepFailedException | InterruptedException refusal) {
+            due =
+                    Route.due(
+                            observer.file(),
+                            observer::state,
+                            MemberVersion::parse,
+                            takeOver
+                                    ? inherited.flatMap(InheritedJob::job)
+                                    : Optional.ofNullable(saved),
+                            ended,
+                            goesOn);
+            due.accepted().addAll(accepted);
+            observer = new Observer(due.file(), cluster, cluster, output::add);
+            cluster.swaps.target = due.file().plugins().release();
+            progress =
+                    verb.admit(
+                                    new Admission(
+                                            observer,
+                                            platform.inspector(),
+                                            own,
+                                            inherited,
+                                            due.accepted()))
+                            .orElseThrow(() -> new StepFailedException("nothing to do"));
+        } catch (IOException | StepFailedException | InterruptedException refusal) {
             return new Result(
                     Outcome.REFUSED,
                     String.valueOf(refusal.getMessage()),
-                    JobProgress.of(false, List.of(), List.of()));
+                    JobProgress.of(spec(Strategy.STAGED, "", ""), List.of()));
         }
         if (saved == null || takeOver) {
             jobs++;
@@ -243,15 +295,15 @@ public final class Simulation implements JobStore {
             export = Optional.empty();
             carried = Optional.empty();
         }
-        Driver.Options options =
-                new Driver.Options(
+        Options options =
+                new Options(
                         until,
                         acceptMissing,
                         takeOver,
                         preview -> confirms,
                         operator,
                         "host",
-                        accepted,
+                        due.accepted(),
                         step -> confirms,
                         restoreEdits);
         Result result =
@@ -265,7 +317,18 @@ public final class Simulation implements JobStore {
                 .contains(result.outcome())) {
             saved = null;
         }
+        if (result.outcome() == Outcome.UPGRADED || result.outcome() == Outcome.ROLLED_BACK) {
+            ended =
+                    Optional.of(result.progress().spec())
+                            .filter(any -> !result.progress().rollback());
+        }
         return result;
+    }
+
+    /** That of an upgrade, for tests that make a job by hand. */
+    public static JobSpec spec(Strategy strategy, String from, String to) {
+        return new JobSpec(
+                Purpose.UPGRADE, strategy, from, to, JobSpec.Database.NONE, "", Set.of());
     }
 
     /** Kills the driver at this change from now on, and says whether the run got that far. */

@@ -19,6 +19,7 @@ import dev.catamaran.tool.upgrade.plan.RecordChanges;
 import dev.catamaran.tool.upgrade.plan.Software;
 import dev.catamaran.tool.upgrade.plan.Step;
 import dev.catamaran.tool.upgrade.plan.Stores;
+import dev.catamaran.tool.upgrade.port.TrafficControl;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +45,7 @@ class SwapTest {
     }
 
     private static Simulation withDoubleWrite(long seed) {
-        Simulation simulation = cluster(seed, "2.0.4", "2.2.3", "2.3.2", "2.5.1");
+        Simulation simulation = cluster(seed, "2.0.4", "2.5.1");
         simulation.cluster.swaps.stores = new Stores(true, true);
         return simulation;
     }
@@ -89,7 +90,7 @@ class SwapTest {
     }
 
     @Test
-    void aClusterWithTheDoubleWritePassesEveryHop() {
+    void aClusterWithTheDoubleWriteGoesStraightToItsTarget() {
         for (long seed = 0; seed < 8; seed++) {
             Simulation simulation = withDoubleWrite(seed);
             Result result = simulation.upgrade();
@@ -97,10 +98,10 @@ class SwapTest {
             assertThat(simulation.cluster.swaps.stores).isEqualTo(Stores.CLOSED);
             assertThat(
                             result.progress().steps().stream()
-                                    .filter(Step::swapsForward)
+                                    .filter(one -> one.has(Step.Property.UPGRADES_NACOS))
                                     .map(Step::to)
                                     .distinct())
-                    .containsExactly("2.2.3", "2.3.2", "2.5.1");
+                    .containsExactly("2.5.1");
             assertThat(simulation.cluster.machines)
                     .allSatisfy(
                             one ->
@@ -108,7 +109,7 @@ class SwapTest {
                                             .hasSizeBetween(8, 11));
             assertThat(simulation.cluster.swaps.reloaded)
                     .as("servers that reloaded their configs")
-                    .hasSize(3 * simulation.cluster.machines.size());
+                    .hasSize(simulation.cluster.machines.size());
             assertThat(simulation.cluster.canaries).isEmpty();
         }
     }
@@ -329,7 +330,7 @@ class SwapTest {
         Simulation run = single(1);
         run.upgrade();
         run.cluster.machines.get(0).process = Software.NONE;
-        run.targetRelease = Optional.of("2.5.1");
+        run.cluster.swaps.targetOfSilentServer = Optional.of("2.5.1");
         assertThat(run.rollback().outcome()).isEqualTo(Outcome.ROLLED_BACK);
         assertThat(run.cluster.machines.get(0).process).isEqualTo(Software.NACOS_1);
     }

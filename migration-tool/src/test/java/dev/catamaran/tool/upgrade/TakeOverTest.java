@@ -5,10 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.catamaran.tool.model.UpgradeLock;
 import dev.catamaran.tool.upgrade.driver.Driver.Outcome;
 import dev.catamaran.tool.upgrade.driver.Driver.Result;
-import dev.catamaran.tool.upgrade.plan.ClusterState;
+import dev.catamaran.tool.upgrade.hold.Holds;
+import dev.catamaran.tool.upgrade.job.Mark;
+import dev.catamaran.tool.upgrade.job.RunningJob;
+import dev.catamaran.tool.upgrade.observer.Observer;
 import dev.catamaran.tool.upgrade.plan.NodeState;
+import dev.catamaran.tool.upgrade.port.Canary;
+import dev.catamaran.tool.upgrade.port.PlatformInspector;
 import dev.catamaran.tool.upgrade.restart.Hold;
-import dev.catamaran.tool.upgrade.restart.Holds;
 import dev.catamaran.tool.upgrade.restart.RunContext;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -212,20 +216,13 @@ class TakeOverTest {
         }
 
         @Override
-        public List<String> adopt(ClusterState state, List<String> found, List<String> possible) {
-            return List.of();
-        }
-
-        @Override
-        public void take(RunContext context) {
-            if (cluster.restarts.refusingWrites.add("planted")) {
-                holder = Optional.of(context.job());
-            }
-        }
-
-        @Override
         public void release(RunContext context, Occasion occasion) {
-            if (holder.equals(Optional.of(context.job()))) {
+            if (occasion == Occasion.RESUME) {
+                if (cluster.restarts.refusingWrites.add("planted")) {
+                    holder = Optional.of(context.job());
+                }
+            } else if (holder.equals(Optional.of(context.job()))
+                    && context.job().progress().current().isEmpty()) {
                 cluster.restarts.refusingWrites.remove("planted");
             }
         }

@@ -45,7 +45,7 @@ class TemporarySettingsTest {
     private void assertRestored(Result result, Outcome outcome, String release) {
         assertEnds(run, result, outcome, release, "the run");
         assertThat(cluster.settings.inForce).isEmpty();
-        assertThat(result.progress().paused()).isEmpty();
+        assertThat(result.progress().holds()).isEmpty();
     }
 
     @Test

@@ -1,7 +1,7 @@
 package dev.catamaran.it.calls;
 
 import dev.catamaran.tool.live.Parallel;
-import dev.catamaran.tool.upgrade.Ticker;
+import dev.catamaran.tool.upgrade.port.Ticker;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;

@@ -55,7 +55,7 @@ class ConfigClientIT {
         assertThat(client.read(key)).isEmpty();
         assertThat(client.readBeta(key)).isEmpty();
         Config.Details details =
-                client.kind().isAtLeast(3, 0) ? null : new Config.Details("u", "e", "s");
+                client.kind().isV3() ? null : new Config.Details("u", "e", "s");
         // 1 MB, which would be 3 MB if it were escaped as usual
         String large = " a=1+2&b=100%; \r\n" + "配置".repeat(175_000) + "\r\n";
         Config config = new Config(key, large, "yaml", "说明", "b,a", "shop", details);

@@ -12,7 +12,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Reads an export as docs/tool/export.md describes it, without the tool's own code. */
+/** Reads an export as docs/tool/copy-data.md describes it, without the tool's own code. */
 final class ExportDump {
 
     /** What Nacos answers for a cluster that has instances and no stored settings. */

@@ -1,5 +1,7 @@
 package dev.catamaran.it.rescue;
 
+import dev.catamaran.tool.release.Trait;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
@@ -71,7 +73,7 @@ class CarriedMeaningIT {
     }
 
     private void check(LiveServer server, String url) throws IOException {
-        if (Detection.of(server).isAtLeast(2, 3)) {
+        if (Detection.of(server).has(Trait.CHECKS_PARAMETERS)) {
             String tooLong = export("long", db("v".repeat(1_024)));
             expect(
                     3,
@@ -88,7 +90,7 @@ class CarriedMeaningIT {
         String file = export("source", db("page not found"), web);
         expect(0, "every record was read back", "migrate", "--from", file, "--to", url);
         ServerReply provider =
-                server.call(ephemeralRegistration(Detection.of(server).isAtLeast(3, 0)));
+                server.call(ephemeralRegistration(Detection.of(server).isV3()));
         assertThat(provider.isOk()).as(provider.text()).isTrue();
 
         RegistryWriter writer = new RegistryWriter(server, Detection.of(server));

@@ -12,7 +12,7 @@ import dev.catamaran.it.report.Witness;
 import dev.catamaran.it.server.NacosClient;
 import dev.catamaran.it.upgrade.Observation.Kind;
 import dev.catamaran.judgement.Phase;
-import dev.catamaran.tool.release.NacosReleases;
+import dev.catamaran.tool.release.Trait;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
@@ -96,7 +96,7 @@ abstract class ClusterRun {
 
     /** The jars that a release needs for this row's applications and database. */
     final List<Path> plugins(String release) throws IOException {
-        if (!NacosReleases.is(release, NacosReleases::servesHttpClients)) {
+        if (Trait.LACKS_V1_API.test(release)) {
             return Supplies.plugins("legacy-adapter");
         }
         return row.has(Postgres.OPTION) ? Supplies.plugins("postgresql-" + release) : List.of();
@@ -296,7 +296,7 @@ abstract class ClusterRun {
 
     /** Lets the released driver run up to a step, or kills it, and changes to this build. */
     void pauseReleasedJob(String step) throws IOException {
-        if (row.has("killed-in-0.4.0") || row.has("killed-in-0.5.0")) {
+        if (row.has("killed-job")) {
             driver.killWhen(output -> output.contains("prepare-new"), "upgrade", FILE, "--yes");
         } else {
             driver.expect(0, "upgrade", FILE, "--until", step);
@@ -333,6 +333,7 @@ abstract class ClusterRun {
         if (kills) {
             killDriver();
         }
+
         if (row.has("dead-driver")) {
             driver.killWhen(output -> output.contains("holding pushes"), "upgrade", FILE, "--yes");
             new LostJournal(this).assertInstancesExpire(Duration.ofSeconds(290));
@@ -343,36 +344,32 @@ abstract class ClusterRun {
         }
         AtomicLong preflightEnded = new AtomicLong(from);
         AtomicLong rollBegan = new AtomicLong(Recording.NEVER);
-        String output =
-                driver.expect(
-                                0,
-                                running -> {
-                                    if (row.isStaged()
-                                            && !probedInJraft
-                                            && allInJraft(figures().since(from))) {
-                                        onceInJraft();
-                                    }
-                                    if (row.hasNginx()) {
-                                        String text = running.text();
-                                        if (row.isRolling()
-                                                && AFTER_PREFLIGHT.matcher(text).find()) {
-                                            preflightEnded.compareAndSet(
-                                                    from, System.currentTimeMillis());
-                                        }
-                                        if (row.isStaged() && text.contains("] roll-1:")) {
-                                            rollBegan.compareAndSet(
-                                                    Recording.NEVER, System.currentTimeMillis());
-                                        }
-                                    }
-                                    whileUpgrading(running);
-                                },
-                                command.toArray(String[]::new))
-                        .text();
+        DriverCli.Watcher watcher =
+                running -> {
+                    if (row.isStaged() && !probedInJraft && allInJraft(figures().since(from))) {
+                        onceInJraft();
+                    }
+                    if (row.hasNginx()) {
+                        String text = running.text();
+                        if (row.isRolling() && AFTER_PREFLIGHT.matcher(text).find()) {
+                            preflightEnded.compareAndSet(from, System.currentTimeMillis());
+                        }
+                        if (row.isStaged() && text.contains("] roll-1:")) {
+                            rollBegan.compareAndSet(Recording.NEVER, System.currentTimeMillis());
+                        }
+                    }
+                    whileUpgrading(running);
+                };
+        String[] words = command.toArray(String[]::new);
+        if (row.has("kill-between-jobs")) {
+            driver.killWhen(text -> text.contains("and another follows"), watcher, words);
+        }
+        String output = driver.expect(0, watcher, words).text();
         long tookMs = System.currentTimeMillis() - from;
         result.measured(from, from + tookMs);
         softly.assertThat(probedInJraft).as("probed in JRAFT").isEqualTo(row.isStaged());
         softly.assertThat(output.contains("undoing")).as("a step was undone").isFalse();
-        if (kills || (row.pausedBy().isPresent() && !row.direction().equals("rollback"))) {
+        if (kills || (row.isBegunByRelease() && !row.direction().equals("rollback"))) {
             softly.assertThat(output).contains("resuming job");
         }
         assertRelease(release);
@@ -855,7 +852,7 @@ abstract class ClusterRun {
                             .contains("TieredStopAtLevel=1");
             RunResult.save(
                     Supplies.root().resolve("docs/results.csv"),
-                    result.line(row.id(), RunResult.commit(), verdict, onlyC1, figures()));
+                    result.line(row, RunResult.commit(), verdict, onlyC1, figures()));
         }
         softly.assertAll();
     }

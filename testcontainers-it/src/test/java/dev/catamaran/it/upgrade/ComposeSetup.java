@@ -36,13 +36,6 @@ final class ComposeSetup extends ContainerSetup {
         return List.of("--compose=" + folder.resolve("catamaran-it/" + example + ".yaml"));
     }
 
-    /** The file keeps naming the image of the release that wrote it. */
-    @Override
-    void pauseReleasedJob(String step) throws IOException {
-        driver.expect(0, "upgrade", FILE, "--until", step);
-        driver.use(Supplies.release());
-    }
-
     @Override
     void changeSetting() throws IOException {
         Files.writeString(folder.resolve("env/nacos.env"), CHANGED_VARIABLE + "\n", APPEND);

@@ -64,7 +64,7 @@ abstract class ContainerSetup extends ClusterRun {
         }
         Supplies.assume(
                 CATAMARAN_IMAGE.startsWith(BUILT)
-                        || !(row.pausedBy().isPresent() || (undo && row.isStaged())),
+                        || !(row.isBegunByRelease() || (undo && row.isStaged())),
                 row + " builds its own images of Catamaran");
         variables.put("NODE_" + givenBy.toUpperCase(Locale.ROOT), property(givenBy, ""));
         variables.put("RELEASES", String.join(" ", row.releases()));
@@ -181,8 +181,7 @@ abstract class ContainerSetup extends ClusterRun {
     void init(String target) throws IOException {
         List<String> options = new ArrayList<>(deployment());
         options.add("--image=" + CATAMARAN_IMAGE);
-        // released drivers know --to-image only by this name
-        options.add("--nacos2-image=" + artifact(target));
+        options.add("--to-image=" + artifact(target));
         initWith(options);
     }
 

@@ -99,10 +99,16 @@ final class DriverCli {
 
     /** Runs a command until its output meets a condition, and ends it as {@code kill -9} does. */
     void killWhen(Predicate<String> output, String... arguments) throws IOException {
+        killWhen(output, running -> {}, arguments);
+    }
+
+    void killWhen(Predicate<String> output, Watcher meanwhile, String... arguments)
+            throws IOException {
         // only once, since a dying driver has no command, and its children would be taken for it
         AtomicBoolean killed = new AtomicBoolean();
         Watcher kill =
                 running -> {
+                    meanwhile.look(running);
                     if (output.test(running.text()) && !killed.getAndSet(true)) {
                         // nsenter stays as the parent of what it starts in a process namespace
                         ProcessHandle process = running.process().toHandle();

@@ -20,7 +20,7 @@ import dev.catamaran.tool.live.nacos.ServerKind;
 import dev.catamaran.tool.live.nacos.replay.MetricNames;
 import dev.catamaran.tool.live.nacos.replay.PushProbe;
 import dev.catamaran.tool.live.nacos.replay.ServiceSettingsProbe;
-import dev.catamaran.tool.upgrade.Ticker;
+import dev.catamaran.tool.upgrade.port.Ticker;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

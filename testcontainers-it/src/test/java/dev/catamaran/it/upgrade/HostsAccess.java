@@ -48,14 +48,14 @@ final class HostsAccess {
     }
 
     List<String> initOptions(String target) throws IOException {
-        // released drivers know --to only as --nacos2
+
         return local
                 ? List.of("--to=" + DOWNLOADS + "/nacos.zip")
                 : List.of(
                         "--member=" + run.servers().get(0),
                         "--ssh=operator",
                         "--ssh-config=" + run.hosts.sshConfig(),
-                        "--nacos2=" + run.artifact(target));
+                        "--to=" + run.artifact(target));
     }
 
     ProcessBuilder driver(Path release, List<String> arguments) {

@@ -11,7 +11,7 @@ import dev.catamaran.it.server.NacosDistribution;
 import dev.catamaran.it.server.ServerCluster;
 import dev.catamaran.it.server.SuppliedNacos;
 import dev.catamaran.it.server.SuppliedServer;
-import dev.catamaran.tool.release.NacosReleases;
+import dev.catamaran.tool.release.Trait;
 import java.io.IOException;
 import java.io.Writer;
 import java.net.URI;
@@ -79,9 +79,7 @@ final class ReleaseServers {
 
     /** The jars that a release needs to serve the v1 and v2 routes. */
     static List<Path> adapter(String release) throws IOException {
-        return NacosReleases.is(release, NacosReleases::servesHttpClients)
-                ? List.of()
-                : Supplies.plugins("legacy-adapter");
+        return !Trait.LACKS_V1_API.test(release) ? List.of() : Supplies.plugins("legacy-adapter");
     }
 
     private static void start(ServerCluster nacos, String release) throws IOException {

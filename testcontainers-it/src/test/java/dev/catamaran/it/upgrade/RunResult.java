@@ -28,7 +28,7 @@ final class RunResult {
         plainOutage = decimal(seconds);
     }
 
-    String line(String id, String commit, String verdict, boolean onlyC1, Figures whole) {
+    String line(Scenario row, String commit, String verdict, boolean onlyC1, Figures whole) {
         Figures period = whole.since(from).before(until);
         double missed =
                 Math.max(
@@ -36,7 +36,7 @@ final class RunResult {
                         period.instanceSecondsMissing(Kind.GRPC_SAMPLE));
         List<Object> cells =
                 List.of(
-                        id,
+                        row.id(),
                         commit,
                         verdict,
                         onlyC1 ? "c1" : "",
@@ -50,7 +50,8 @@ final class RunResult {
                         decimal(period.slowestCallMs() / 1000.0),
                         decimal(period.longestWriteOutageSeconds()),
                         plainOutage,
-                        until == Long.MAX_VALUE ? "" : decimal((until - from) / 60_000.0));
+                        until == Long.MAX_VALUE ? "" : decimal((until - from) / 60_000.0),
+                        row.from() + " to " + row.last());
         return String.join(",", cells.stream().map(Object::toString).toList());
     }
 

@@ -18,11 +18,17 @@ class RunResultTest {
         String header = Files.readAllLines(Supplies.root().resolve("docs/results.csv")).get(0);
 
         assertThat(
-                        result.line("a", "c0ffee", "passed", true, new Figures(List.of()))
+                        result.line(
+                                        Scenario.parse(
+                                                "a,docker,rolling,forward,2.2.3,2.5.5,3.2.4,"),
+                                        "c0ffee",
+                                        "passed",
+                                        true,
+                                        new Figures(List.of()))
                                 .split(",", -1))
                 .hasSameSizeAs(header.split(",", -1))
                 .startsWith("a", "c0ffee", "passed", "c1")
-                .endsWith("18.2", "1.5");
+                .endsWith("18.2", "1.5", "2.2.3 to 3.2.4");
     }
 
     @Test

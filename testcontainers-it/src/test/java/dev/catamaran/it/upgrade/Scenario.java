@@ -2,7 +2,6 @@ package dev.catamaran.it.upgrade;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.catamaran.it.ReleasedBuild;
 import dev.catamaran.it.report.UpgradePlatform;
 import java.io.IOException;
 import java.io.InputStream;
@@ -29,7 +28,7 @@ public record Scenario(
     static final String SELECTION = "catamaran.it.scenarios";
 
     private static final String COMMON_OPTIONS =
-            "stock|heavy|http-only|no-miss|paused-job|paused-by-0.[34].0|killed-in-0.[45].0|lost-journal|dead-driver|secure|small|no-filter|default-settle|check|doctor|hooks|kill|failing|via=.+";
+            "stock|heavy|http-only|no-miss|paused-job|killed-job|kill-between-jobs|lost-journal|dead-driver|secure|small|no-filter|default-settle|check|doctor|hooks|kill|failing|via=.+";
     private static final String HOST_OPTIONS =
             "aged|hardened|old-bash|old-file|faults|aftermath|same-database|new-secrets|interrupted|restart|(servers|logins|start|storage|timezone|filter|earlier|nginx|access)=.+";
 
@@ -135,18 +134,9 @@ public record Scenario(
         return value("nginx").isPresent();
     }
 
-    /** The released build that begins the job, if this build does not. */
-    Optional<ReleasedBuild> pausedBy() {
-        if (has("killed-in-0.5.0")) {
-            return Optional.of(ReleasedBuild.SIXTH);
-        }
-        if (has("paused-by-0.4.0") || has("killed-in-0.4.0")) {
-            return Optional.of(ReleasedBuild.FIFTH);
-        }
-        if (has("paused-by-0.3.0")) {
-            return Optional.of(ReleasedBuild.FOURTH);
-        }
-        return has("paused-job") ? Optional.of(ReleasedBuild.THIRD) : Optional.empty();
+    /** Whether the last release begins the job. */
+    boolean isBegunByRelease() {
+        return has("paused-job") || has("killed-job");
     }
 
     /** How many instances the HTTP provider keeps registered. */

@@ -3,6 +3,7 @@ package dev.catamaran.it.upgrade;
 import static dev.catamaran.it.upgrade.DriverCli.FILE;
 import static java.nio.file.StandardOpenOption.APPEND;
 
+import dev.catamaran.it.ReleasedBuild;
 import dev.catamaran.it.report.InSuite;
 import dev.catamaran.it.report.Suite;
 import java.io.IOException;
@@ -41,8 +42,7 @@ class ScenarioIT {
                     case KUBERNETES -> new KubernetesSetup(row);
                     case OWN_COMMANDS -> new CommandsSetup(row);
                 };
-        Path checkout =
-                row.pausedBy().isPresent() ? row.pausedBy().get().checkout() : Supplies.root();
+        Path checkout = row.isBegunByRelease() ? ReleasedBuild.checkout() : Supplies.root();
         run.play(
                 () -> {
                     prepare(run, row, checkout);
@@ -70,7 +70,7 @@ class ScenarioIT {
     }
 
     private static void prepare(ClusterRun run, Scenario row, Path checkout) throws IOException {
-        if (row.pausedBy().isPresent()) {
+        if (row.isBegunByRelease()) {
             run.use(checkout);
         }
         run.init(row.to());
@@ -102,7 +102,7 @@ class ScenarioIT {
     }
 
     private static void upgradeCluster(ClusterRun run, Scenario row) throws IOException {
-        if (row.pausedBy().isPresent()) {
+        if (row.isBegunByRelease()) {
             run.pauseReleasedJob("catamaran-1");
         }
         if (row.has(DeletedPods.OPTION)) {
@@ -133,7 +133,7 @@ class ScenarioIT {
             throws IOException {
         long from = System.currentTimeMillis();
         // a released driver's job is rolled back exactly as that driver left it
-        if ((run.row.pausedBy().isEmpty() || !step.equals("catamaran-1"))
+        if ((!run.row.isBegunByRelease() || !step.equals("catamaran-1"))
                 && !run.row.has(DeletedPods.OPTION)) {
             run.driver.expect(
                     0, run.accepting("upgrade", FILE, "--until", step).toArray(String[]::new));

@@ -76,8 +76,8 @@ record SingleServerScenario(ClusterRun run, Scenario row) {
 
     void play() throws IOException {
         String kept = seed();
-        if (row.pausedBy().isPresent()) {
-            // that release takes "prove" for the subcommand of this name
+        if (row.isBegunByRelease()) {
+
             run.pauseReleasedJob("backup");
         }
         if (row.direction().equals("undo")) {

@@ -1,5 +1,6 @@
 package dev.catamaran.tool.command.common;
 
+import dev.catamaran.tool.release.ToolRelease;
 import picocli.CommandLine;
 
 /** The version the build wrote into the jar. */
@@ -7,7 +8,6 @@ public final class ToolVersion implements CommandLine.IVersionProvider {
 
     @Override
     public String[] getVersion() {
-        String version = ToolVersion.class.getPackage().getImplementationVersion();
-        return new String[] {"catamaran " + (version == null ? "(not from a jar)" : version)};
+        return new String[] {ToolRelease.title()};
     }
 }

@@ -40,9 +40,9 @@ import picocli.CommandLine.Spec;
         footer = {
             "",
             "Examples:",
-            "  catamaran plan --from 1.4.2 --to 2.5.2",
-            "  catamaran plan --from http://10.0.0.1:8848 --to 2.5.2 --json",
-            "  catamaran plan --from /home/nacos --to 2.5.2",
+            "  catamaran plan --from 1.4.2 --to 2.5.5",
+            "  catamaran plan --from http://10.0.0.1:8848 --to 2.5.5 --json",
+            "  catamaran plan --from /home/nacos --to 2.5.5",
             "",
             "Exit codes: 0 there is a way; 3 every way is closed, with the reasons;",
             "2 wrong usage."

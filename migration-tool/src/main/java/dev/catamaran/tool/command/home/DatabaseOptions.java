@@ -86,7 +86,7 @@ final class DatabaseOptions {
                     .orElseThrow(
                             () ->
                                     new TypeConversionException(
-                                            "name a Nacos release from 1.1 to 3.0, such as 2.5.2"));
+                                            "name a Nacos release from 1.1 to 3.0, such as 2.5.5"));
         }
     }
 }

@@ -27,8 +27,8 @@ import picocli.CommandLine.Spec;
         footer = {
             "",
             "Examples:",
-            "  catamaran schema apply --home /home/nacos --to 2.5.2",
-            "  catamaran schema apply --url jdbc:mysql://db:3306/nacos --to 2.5.2"
+            "  catamaran schema apply --home /home/nacos --to 2.5.5",
+            "  catamaran schema apply --url jdbc:mysql://db:3306/nacos --to 2.5.5"
         })
 final class SchemaApplyCommand implements Callable<Integer> {
 

@@ -38,7 +38,7 @@ import picocli.CommandLine.Spec;
             "",
             "Examples:",
             "  catamaran schema check --home /home/nacos",
-            "  catamaran schema check --url jdbc:mysql://db:3306/nacos --to 2.5.2"
+            "  catamaran schema check --url jdbc:mysql://db:3306/nacos --to 2.5.5"
         })
 final class SchemaCheckCommand implements Callable<Integer> {
 

@@ -27,7 +27,7 @@ import picocli.CommandLine.Spec;
             "",
             "Examples:",
             "  catamaran schema check --home /home/nacos",
-            "  catamaran schema apply --home /home/nacos --to 2.5.2",
+            "  catamaran schema apply --home /home/nacos --to 2.5.5",
             "",
             "Exit codes: 0 done, 1 failed or the schema does not fit, 2 wrong usage,",
             "3 refused (nothing was changed)."

@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
         footer = {
             "",
             "Example:",
-            "  catamaran schema plan --home /home/nacos --to 2.5.2 > upgrade.sql"
+            "  catamaran schema plan --home /home/nacos --to 2.5.5 > upgrade.sql"
         })
 final class SchemaPlanCommand implements Callable<Integer> {
 

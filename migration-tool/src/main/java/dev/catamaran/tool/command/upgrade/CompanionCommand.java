@@ -41,8 +41,8 @@ import tools.jackson.databind.json.JsonMapper;
         footer = {
             "",
             "Examples:",
-            "  catamaran companion --nacos /opt/nacos-2.5.2 --home /home/nacos",
-            "  catamaran companion --nacos /opt/nacos-2.5.2 --home /home/nacos --start",
+            "  catamaran companion --nacos /opt/nacos-2.5.5 --home /home/nacos",
+            "  catamaran companion --nacos /opt/nacos-2.5.5 --home /home/nacos --start",
             "",
             "Exit codes: 0 prepared; 1 the started server failed; 2 wrong usage;",
             "3 refused, nothing was written."

@@ -60,7 +60,7 @@ import picocli.CommandLine.Spec;
             "  catamaran rehearse --from /backup/nacos-1 /backup/nacos-2 \\",
             "      --report rehearsal.html",
             "Example, with your own Nacos distributions:",
-            "  catamaran rehearse --old /opt/nacos-1.4.6 --new /opt/nacos-2.5.2",
+            "  catamaran rehearse --old /opt/nacos-1.4.6 --new /opt/nacos-2.5.5",
             "",
             "Exit codes: 0 nothing was lost, 1 something was lost, missed or stale, or a",
             "step failed, 2 wrong usage, 3 refused (nothing was started)."

@@ -1,11 +1,12 @@
 package dev.catamaran.tool.command.upgrade;
 
-import dev.catamaran.tool.upgrade.StepFailedException;
-import dev.catamaran.tool.upgrade.driver.UpgradeCheck;
 import dev.catamaran.tool.upgrade.kubernetes.JobLauncher;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
 import dev.catamaran.tool.upgrade.plan.CheckText;
 import dev.catamaran.tool.upgrade.plan.Finding;
+import dev.catamaran.tool.upgrade.port.PlatformInspector;
+import dev.catamaran.tool.upgrade.port.StepFailedException;
+import dev.catamaran.tool.upgrade.procedure.Upgrade;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -53,14 +54,18 @@ final class UpgradeCheckCommand implements Callable<Integer> {
             }
             List<Finding> obstacles = session.logIn();
             UpgradeOptions.Session due =
-                    obstacles.isEmpty() ? session.current(Optional.empty()) : session;
-            UpgradeCheck check =
-                    new UpgradeCheck(
-                            due.observer(),
-                            obstacles.isEmpty()
-                                    ? due.platformForCheck()
-                                    : (name, address, step) -> {});
-            CheckResult result = CheckResult.of(obstacles).and(check.run(options.accepted()));
+                    obstacles.isEmpty()
+                            ? session.due(Optional.empty(), Optional.empty(), true)
+                            : session;
+            PlatformInspector platform =
+                    obstacles.isEmpty()
+                            ? due.platformForCheck().inspector()
+                            : new PlatformInspector() {};
+            CheckResult result =
+                    CheckResult.of(obstacles)
+                            .and(
+                                    Upgrade.of(due.file().strategy())
+                                            .check(due.observer(), platform, due.accepted()));
             List<String> notes = result.notes();
             return session.printer()
                     .check(result, verbose ? notes : CheckText.withoutRoutine(notes));

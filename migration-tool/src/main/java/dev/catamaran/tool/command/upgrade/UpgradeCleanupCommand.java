@@ -6,15 +6,15 @@ import dev.catamaran.tool.job.Job;
 import dev.catamaran.tool.job.Journal;
 import dev.catamaran.tool.job.NoJournalException;
 import dev.catamaran.tool.model.UpgradeLock;
-import dev.catamaran.tool.upgrade.Canary;
-import dev.catamaran.tool.upgrade.Platform;
-import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.kubernetes.JobLauncher;
 import dev.catamaran.tool.upgrade.live.UpgradeJob;
 import dev.catamaran.tool.upgrade.platform.Cleanup;
 import dev.catamaran.tool.upgrade.platform.Cleanup.Kind;
 import dev.catamaran.tool.upgrade.platform.Cleanup.Leftover;
 import dev.catamaran.tool.upgrade.platform.JobFolders;
+import dev.catamaran.tool.upgrade.port.Canary;
+import dev.catamaran.tool.upgrade.port.Platform;
+import dev.catamaran.tool.upgrade.port.StepFailedException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -100,18 +100,13 @@ final class UpgradeCleanupCommand implements Callable<Integer> {
         }
     }
 
-    private static UpgradeJob job(UpgradeOptions.Session session) {
-        return new UpgradeJob(
-                session.observer(), session.cluster(), session.source(), session.jobs(), "");
-    }
-
     /** On Kubernetes they are on the driver's claim, which is removed as a whole. */
     private List<Path> jobFolders(UpgradeOptions.Session session) throws IOException {
         if (JobLauncher.isNeeded(session.file())) {
             return List.of();
         }
         try (Journal journal = journals.openExisting(System.getenv())) {
-            return job(session).folders(journal);
+            return session.job(session.jobs()).folders(journal);
         } catch (NoJournalException none) {
             return List.of();
         }
@@ -125,8 +120,8 @@ final class UpgradeCleanupCommand implements Callable<Integer> {
         }
         session.requireLogin();
         Platform platform = session.platformForCheck();
-        UpgradeJob job = job(session);
-        Optional<Job> own = UpgradeRun.unfinished(journals, job);
+        UpgradeJob job = session.job(session.jobs());
+        Optional<Job> own = UpgradeRun.read(journals, job::unfinished);
         if (own.isPresent()) {
             try (Journal journal = journals.open(System.getenv())) {
                 if (!job.closeIfSuperseded(journal, own.get(), platform)) {

@@ -1,5 +1,6 @@
 package dev.catamaran.tool.command.upgrade;
 
+import dev.catamaran.tool.upgrade.job.JobSpec;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -36,7 +37,7 @@ import picocli.CommandLine.Spec;
             "",
             "Examples:",
             "  catamaran upgrade init --member 10.0.0.1:8848 --ssh ops \\",
-            "      --to nacos-server-2.5.2.tar.gz",
+            "      --to nacos-server-2.5.5.tar.gz",
             "  catamaran upgrade check upgrade.yaml",
             "  catamaran upgrade upgrade.yaml --until prove",
             "  catamaran upgrade upgrade.yaml",
@@ -53,6 +54,6 @@ public final class UpgradeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        return run.drive(spec, UpgradeRun.Goal.UPGRADE);
+        return run.drive(spec, JobSpec.Purpose.UPGRADE);
     }
 }

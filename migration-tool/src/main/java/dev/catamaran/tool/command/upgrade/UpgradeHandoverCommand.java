@@ -1,5 +1,6 @@
 package dev.catamaran.tool.command.upgrade;
 
+import dev.catamaran.tool.upgrade.job.JobSpec;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -36,6 +37,6 @@ final class UpgradeHandoverCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        return run.drive(spec, UpgradeRun.Goal.HANDOVER);
+        return run.drive(spec, JobSpec.Purpose.HANDOVER);
     }
 }

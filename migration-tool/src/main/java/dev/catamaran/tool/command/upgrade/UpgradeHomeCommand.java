@@ -10,6 +10,8 @@ import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.model.Refusal;
 import dev.catamaran.tool.records.ExportFile;
 import dev.catamaran.tool.records.RecordSet;
+import dev.catamaran.tool.release.NacosReleases;
+import dev.catamaran.tool.release.Trait;
 import dev.catamaran.tool.upgrade.home.ClusterData;
 import dev.catamaran.tool.upgrade.home.DataCopy;
 import dev.catamaran.tool.upgrade.home.RecordReturn;
@@ -195,7 +197,10 @@ final class UpgradeHomeCommand implements Callable<Integer> {
         if (voters.isEmpty() || voters.size() < members.size()) {
             throw wrong(action + " needs --members HOST:PORT,...");
         }
-        Reader back = earlier.matches("(1|2\\.[0-4])\\..*") ? Reader.BEFORE_2_5 : Reader.EARLIER;
+        Reader back =
+                NacosReleases.is(earlier, Trait.HAS_GRAY_TABLE.negate())
+                        ? Reader.BEFORE_2_5
+                        : Reader.EARLIER;
         boolean isOld = action.equals("pack-old");
         new ClusterData(
                         voters,

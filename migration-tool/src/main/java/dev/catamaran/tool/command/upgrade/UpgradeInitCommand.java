@@ -9,7 +9,7 @@ import dev.catamaran.tool.live.RefusedException;
 import dev.catamaran.tool.live.ServerAddress;
 import dev.catamaran.tool.live.nacos.LiveServer;
 import dev.catamaran.tool.model.Member;
-import dev.catamaran.tool.upgrade.StepFailedException;
+import dev.catamaran.tool.release.Strategy;
 import dev.catamaran.tool.upgrade.compose.ComposeInit;
 import dev.catamaran.tool.upgrade.container.DockerEngine;
 import dev.catamaran.tool.upgrade.container.NewFile;
@@ -17,8 +17,7 @@ import dev.catamaran.tool.upgrade.docker.DockerInit;
 import dev.catamaran.tool.upgrade.file.Compose;
 import dev.catamaran.tool.upgrade.file.Example;
 import dev.catamaran.tool.upgrade.file.Kubernetes;
-import dev.catamaran.tool.upgrade.file.Way;
-import dev.catamaran.tool.upgrade.file.YamlText;
+import dev.catamaran.tool.upgrade.file.TargetPlugins;
 import dev.catamaran.tool.upgrade.hosts.HostsInit;
 import dev.catamaran.tool.upgrade.kubernetes.KubernetesInit;
 import dev.catamaran.tool.upgrade.live.HttpCluster;
@@ -26,24 +25,29 @@ import dev.catamaran.tool.upgrade.plan.Finding;
 import dev.catamaran.tool.upgrade.plan.NodeState;
 import dev.catamaran.tool.upgrade.plan.Software;
 import dev.catamaran.tool.upgrade.platform.PluginJars;
+import dev.catamaran.tool.upgrade.port.StepFailedException;
 import dev.catamaran.tool.upgrade.process.CommandProcess;
+import dev.catamaran.tool.upgrade.route.NewRoute;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
@@ -64,22 +68,22 @@ import picocli.CommandLine.Spec;
             "",
             "With --member alone, the file has example commands that you adapt.",
             "",
-            "A single server, and a cluster of 2.2.3 or later, go straight to 2.5, 3.0 or 3.1. A"
-                + " single server and a cluster of 2.5 also go straight to 3.2. An older cluster"
-                + " goes to 2.5 first; name 3.x with --then."
+            "Name the release that you want in the end. If the route passes others, init takes them"
+                + " from beside it, where only the version in the name differs, or says which it"
+                + " needs."
         },
         footer = {
             "",
             "Examples:",
-            "  catamaran upgrade init --to nacos-server-2.5.2.zip",
+            "  catamaran upgrade init --to nacos-server-2.5.5.zip",
             "  catamaran upgrade init --member 10.0.0.1:8848 --ssh ops \\",
-            "      --to nacos-server-2.5.2.tar.gz",
+            "      --to nacos-server-2.5.5.tar.gz",
             "  catamaran upgrade init --container nacos --image catamaran:0.6.0 \\",
-            "      --to-image nacos/nacos-server:v2.5.2",
+            "      --to-image nacos/nacos-server:v2.5.5",
             "  catamaran upgrade init --statefulset nacos --image catamaran:0.6.0 \\",
-            "      --to-image nacos/nacos-server:v2.5.2",
+            "      --to-image nacos/nacos-server:v2.5.5",
             "  catamaran upgrade init --compose compose.yaml --image catamaran:0.6.0 \\",
-            "      --to-image nacos/nacos-server:v2.5.2",
+            "      --to-image nacos/nacos-server:v2.5.5",
             "",
             "Exit codes: 0 written, 1 failed, 2 wrong usage, 3 refused."
         })
@@ -110,7 +114,7 @@ final class UpgradeInitCommand implements Callable<Integer> {
     private @Nullable String ssh;
 
     @Option(
-            names = {"--to", "--nacos2"},
+            names = "--to",
             paramLabel = "ARCHIVE",
             description = "The target on this machine: its .zip, .tar.gz or unpacked folder.")
     private @Nullable Path nacos2;
@@ -152,7 +156,7 @@ final class UpgradeInitCommand implements Callable<Integer> {
     private @Nullable String image;
 
     @Option(
-            names = {"--to-image", "--nacos2-image"},
+            names = "--to-image",
             paramLabel = "IMAGE",
             description = "For containers: the image of the target.")
     private @Nullable String nacos2Image;
@@ -161,17 +165,16 @@ final class UpgradeInitCommand implements Callable<Integer> {
             names = "--via",
             paramLabel = "RELEASE",
             description =
-                    "For a cluster of 2.x: the archive or image of an intermediate release; may be"
-                            + " repeated. None is needed.")
+                    "The archive or image of a release that the route may pass; may be repeated.")
     private List<String> via = new ArrayList<>();
 
     @Option(
             names = "--then",
             paramLabel = "RELEASE",
             description =
-                    "For a cluster: the archive or image of a Nacos 3.x to go on to,"
-                            + " once the target runs.")
-    private @Nullable String then;
+                    "The archive or image of a release to go on to, once the one before runs; may"
+                            + " be repeated.")
+    private List<String> then = new ArrayList<>();
 
     @Option(
             names = "--plugin",
@@ -184,7 +187,7 @@ final class UpgradeInitCommand implements Callable<Integer> {
     @Option(
             names = "--then-plugin",
             paramLabel = "JAR",
-            description = "The same for the release of --then.")
+            description = "The same for the release of the --then before it.")
     private List<Path> thenPlugins = new ArrayList<>();
 
     @Option(
@@ -244,18 +247,22 @@ final class UpgradeInitCommand implements Callable<Integer> {
         if (ssh != null && !ssh.matches("\\w[\\w.-]*")) {
             throw wrong("--ssh takes a user's name alone; the hosts come from the member list");
         }
-        if (offline && then != null) {
-            throw wrong("--offline goes straight to any target. Name that, without --then");
+        if (then.isEmpty() && !thenPlugins.isEmpty()) {
+            throw wrong("--then-plugin needs --then");
         }
+        if (!inContainers
+                && nacos2 == null
+                && !(then.isEmpty() && via.isEmpty() && plugins.isEmpty())) {
+            throw wrong("--then, --via and --plugin need a target. Name it with --to");
+        }
+        NewRoute route = route(inContainers, findings);
         NewFile file;
         try {
             file =
                     NewFile.of(
-                            inContainers ? containers() : hosts(findings),
+                            inContainers ? containers(route) : hosts(route, findings),
                             findings,
-                            pluginLines("plugins", plugins, findings)
-                                    + thenLine(inContainers, findings)
-                                    + pluginLines("then-plugins", thenPlugins, findings));
+                            route);
         } catch (StepFailedException refusal) {
             return Refusals.print(String.valueOf(refusal.getMessage()), spec);
         }
@@ -279,34 +286,46 @@ final class UpgradeInitCommand implements Callable<Integer> {
                                 file.notes()));
     }
 
-    private static String pluginLines(String key, List<Path> jars, List<Finding> findings) {
-        StringBuilder text = new StringBuilder(jars.isEmpty() ? "" : "\n" + key + ":\n");
-        for (Path jar : jars) {
-            PluginJars.check(jar).ifPresent(findings::add);
-            text.append("  - " + YamlText.quoted(jar.toAbsolutePath().normalize()) + "\n");
+    private NewRoute route(boolean inContainers, List<Finding> findings) {
+        UnaryOperator<String> inFile =
+                artifact -> inContainers ? artifact : absolute(Path.of(artifact));
+        Stream.concat(plugins.stream(), thenPlugins.stream())
+                .forEach(jar -> PluginJars.check(jar).ifPresent(findings::add));
+        String first =
+                inContainers ? Objects.toString(nacos2Image, "") : Objects.toString(nacos2, "");
+        List<TargetPlugins> targets =
+                new ArrayList<>(
+                        List.of(
+                                new TargetPlugins(
+                                        inFile.apply(first),
+                                        plugins.stream()
+                                                .map(UpgradeInitCommand::absolute)
+                                                .toList())));
+
+        // the order of the options tells to which --then a plugin belongs
+        List<List<String>> jars =
+                then.stream().<List<String>>map(any -> new ArrayList<>()).toList();
+        Iterator<Path> next = thenPlugins.iterator();
+        int seen = 0;
+        for (OptionSpec option : spec.commandLine().getParseResult().matchedOptions()) {
+            if (option.longestName().equals("--then")) {
+                seen++;
+            } else if (option.longestName().equals("--then-plugin")) {
+                jars.get(Math.max(0, seen - 1)).add(absolute(next.next()));
+            }
         }
-        return text.toString();
+        for (int i = 0; i < then.size(); i++) {
+            targets.add(new TargetPlugins(inFile.apply(then.get(i)), jars.get(i)));
+        }
+        return new NewRoute(targets, via.stream().map(inFile).toList());
     }
 
-    private String thenLine(boolean inContainers, List<Finding> findings) {
-        if (then == null) {
-            return "";
-        }
-        if (!inContainers && !Files.exists(Path.of(then))) {
-            findings.add(
-                    new Finding(
-                            "",
-                            "nacos2-archive",
-                            then + " does not exist",
-                            "give --then the archive of Nacos 3.x, as it was downloaded"));
-        }
-        return "\n# Once the target runs everywhere, a second job rolls on to this release.\nthen: %s\n"
-                .formatted(
-                        YamlText.quoted(
-                                inContainers ? then : Path.of(then).toAbsolutePath().normalize()));
+    private static String absolute(Path file) {
+        return file.toAbsolutePath().normalize().toString();
     }
 
-    private NewFile.Source hosts(List<Finding> findings) throws IOException, InterruptedException {
+    private NewFile.Source hosts(NewRoute route, List<Finding> findings)
+            throws IOException, InterruptedException {
         if (member.isEmpty() && ssh == null && nacos2 != null) {
             member = "127.0.0.1:" + Member.DEFAULT_PORT;
         }
@@ -328,35 +347,29 @@ final class UpgradeInitCommand implements Callable<Integer> {
 
         Listing cluster = list(address, credentials, findings);
         List<Member> members = cluster.members();
-        Way way = Way.of(members.size(), cluster.version(), offline);
-        if (!cluster.version().isEmpty()) {
-            if (nacos2 == null && way != Way.STAGED) {
-                findings.add(
-                        new Finding(
-                                "",
-                                "no-way",
-                                "example commands serve only a cluster of 1.x",
-                                "give --to, --container, --compose, --statefulset or"
-                                        + " --deployment"));
-            }
-            Finding.ofVia(way, via).ifPresent(findings::add);
+        Strategy strategy = Strategy.of(members.size(), cluster.version(), offline);
+        if (!cluster.version().isEmpty() && nacos2 == null && !strategy.hasMembers()) {
+            findings.add(
+                    Finding.noWay(
+                            "example commands serve only a cluster of 1.x",
+                            "give --to, --container, --compose, --statefulset or --deployment"));
         }
         if (nacos2 == null) {
             Example commands = Objects.requireNonNullElse(example, Example.SYSTEMD);
             return found -> found.isEmpty() ? commands.text(members, cluster.contextPath()) : "";
         }
-        List<Path> hops = via.stream().map(Path::of).toList();
+
         HostsInit init =
                 new HostsInit(
                         Objects.requireNonNullElse(ssh, ""),
                         Optional.ofNullable(sshConfig),
-                        nacos2,
-                        hops,
+                        route,
                         javaArchives);
-        return found -> init.text(way, members, cluster.contextPath(), found);
+        return found ->
+                init.text(strategy, cluster.version(), members, cluster.contextPath(), found);
     }
 
-    private NewFile.Source containers() {
+    private NewFile.Source containers(NewRoute route) {
         boolean docker = !member.isEmpty() || container != null || ssh != null || sshConfig != null;
         String workload = statefulSet != null ? statefulSet : deployment;
         long kinds =
@@ -375,7 +388,7 @@ final class UpgradeInitCommand implements Callable<Integer> {
                             + " --compose, --statefulset and --deployment, without --for or --to");
         }
         if (docker) {
-            return docker(image, nacos2Image);
+            return docker(image, route);
         }
         if (workload != null) {
             if (!workload.matches(Kubernetes.NAME)
@@ -389,8 +402,7 @@ final class UpgradeInitCommand implements Callable<Integer> {
                     deployment != null,
                     Optional.ofNullable(namespace),
                     image,
-                    nacos2Image,
-                    via,
+                    route,
                     offline);
         }
         for (Path file : composeFiles) {
@@ -402,15 +414,10 @@ final class UpgradeInitCommand implements Callable<Integer> {
         List<Path> files =
                 composeFiles.stream().map(one -> one.toAbsolutePath().normalize()).toList();
         return new ComposeInit(
-                DockerEngine.local(CommandProcess.WITHOUT_JOB),
-                files,
-                image,
-                nacos2Image,
-                via,
-                offline);
+                DockerEngine.local(CommandProcess.WITHOUT_JOB), files, image, route, offline);
     }
 
-    private NewFile.Source docker(String catamaranImage, String targetImage) {
+    private NewFile.Source docker(String catamaranImage, NewRoute route) {
         Optional<Member> server =
                 member.isEmpty()
                         ? Optional.empty()
@@ -432,8 +439,7 @@ final class UpgradeInitCommand implements Callable<Integer> {
                 Objects.requireNonNullElse(ssh, ""),
                 Optional.ofNullable(sshConfig),
                 catamaranImage,
-                targetImage,
-                via,
+                route,
                 offline);
     }
 

@@ -1,12 +1,9 @@
 package dev.catamaran.tool.command.upgrade;
 
+import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.tool.command.common.AdminLogin;
+import dev.catamaran.tool.command.common.ToolVersion;
 import dev.catamaran.tool.live.Credentials;
-import dev.catamaran.tool.upgrade.GitIgnore;
-import dev.catamaran.tool.upgrade.Observer;
-import dev.catamaran.tool.upgrade.Platform;
-import dev.catamaran.tool.upgrade.StepFailedException;
-import dev.catamaran.tool.upgrade.Ticker;
 import dev.catamaran.tool.upgrade.compose.ComposePlatform;
 import dev.catamaran.tool.upgrade.docker.DockerPlatform;
 import dev.catamaran.tool.upgrade.file.Compose;
@@ -18,20 +15,29 @@ import dev.catamaran.tool.upgrade.file.Kubernetes;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
 import dev.catamaran.tool.upgrade.file.UpgradeFileReader;
 import dev.catamaran.tool.upgrade.hosts.HostsPlatform;
+import dev.catamaran.tool.upgrade.job.JobProgress;
+import dev.catamaran.tool.upgrade.job.JobSpec;
 import dev.catamaran.tool.upgrade.kubernetes.JobLauncher;
 import dev.catamaran.tool.upgrade.kubernetes.KubernetesPlatform;
 import dev.catamaran.tool.upgrade.live.HttpCluster;
+import dev.catamaran.tool.upgrade.live.UpgradeJob;
+import dev.catamaran.tool.upgrade.observer.Observer;
 import dev.catamaran.tool.upgrade.plan.Finding;
-import dev.catamaran.tool.upgrade.plan.SecondJob;
 import dev.catamaran.tool.upgrade.platform.Cleanup;
 import dev.catamaran.tool.upgrade.platform.CommandTranslator;
 import dev.catamaran.tool.upgrade.platform.PlatformContext;
 import dev.catamaran.tool.upgrade.platform.ServerControl;
 import dev.catamaran.tool.upgrade.platform.TrialClient;
+import dev.catamaran.tool.upgrade.port.Platform;
+import dev.catamaran.tool.upgrade.port.PlatformInspector;
+import dev.catamaran.tool.upgrade.port.StepFailedException;
+import dev.catamaran.tool.upgrade.port.Ticker;
 import dev.catamaran.tool.upgrade.process.CommandProcess;
+import dev.catamaran.tool.upgrade.process.GitIgnore;
 import dev.catamaran.tool.upgrade.process.LoginException;
 import dev.catamaran.tool.upgrade.process.ProcessRunner;
 import dev.catamaran.tool.upgrade.report.ResultsFolder;
+import dev.catamaran.tool.upgrade.route.Route;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,6 +45,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -88,35 +95,42 @@ final class UpgradeOptions {
                     : directory().resolve(JOBS);
         }
 
-        /** The session of the file's second job, which shares this one's connections. */
-        Session onward() {
-            return new Session(
-                    source, file.onward().orElseThrow(), admin, token, cluster, printer, accepted);
+        /** The same connections, for one job of the file's route. */
+        Session with(UpgradeFile own, Set<String> more) {
+            Set<String> all = new TreeSet<>(accepted);
+            all.addAll(more);
+            return new Session(source, own, admin, token, cluster, printer, all);
         }
 
-        Session forRestart() {
-            return new Session(source, file.forRestart(), admin, token, cluster, printer, accepted);
+        /** The session of the job that a verb concerns; see {@link Route#due}. */
+        Session due(Optional<JobProgress> open, Optional<JobSpec> ended, boolean goesOn)
+                throws InterruptedException {
+            // before any server is read, since a platform resolves the names of containers
+            PlatformInspector platform = platformForCheck().inspector();
+            Route.Due due =
+                    Route.due(
+                            file,
+                            observer()::state,
+                            artifact -> releaseIn(platform, artifact),
+                            open,
+                            ended,
+                            goesOn);
+            return with(due.file(), due.accepted());
         }
 
-        /** The session of the job that is due, given the target of any unfinished one. */
-        Session current(Optional<String> unfinishedTarget) {
-            if (file.then().isEmpty()) {
-                return this;
-            }
-            // a platform resolves the names of containers from its creation on
-            platformForCheck();
-            return SecondJob.isDue(file.way(), unfinishedTarget, observer().state())
-                    ? onward()
-                    : this;
-        }
-
-        /** The release that the file upgrades to; empty if its archive or image is gone. */
-        Optional<String> target() throws InterruptedException {
+        /** The check of the job says why a release cannot be read. */
+        private static Optional<MemberVersion> releaseIn(
+                PlatformInspector platform, String artifact) throws InterruptedException {
             try {
-                return Optional.of(control(context(directory())).target());
-            } catch (IOException gone) {
+                return MemberVersion.parse(platform.releaseIn(artifact));
+            } catch (IOException unreadable) {
                 return Optional.empty();
             }
+        }
+
+        UpgradeJob job(Path folders) {
+            return new UpgradeJob(
+                    observer(), cluster, source, folders, new ToolVersion().getVersion()[0]);
         }
 
         Observer observer() {

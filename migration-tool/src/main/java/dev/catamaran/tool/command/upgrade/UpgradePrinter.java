@@ -2,15 +2,16 @@ package dev.catamaran.tool.command.upgrade;
 
 import dev.catamaran.tool.command.common.ExitCodes;
 import dev.catamaran.tool.command.common.Refusals;
-import dev.catamaran.tool.upgrade.JobProgress;
 import dev.catamaran.tool.upgrade.driver.Driver.Outcome;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
+import dev.catamaran.tool.upgrade.job.JobProgress;
 import dev.catamaran.tool.upgrade.kubernetes.JobLauncher;
 import dev.catamaran.tool.upgrade.live.UpgradeJob;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
 import dev.catamaran.tool.upgrade.plan.CheckText;
 import dev.catamaran.tool.upgrade.plan.Step;
+import dev.catamaran.tool.upgrade.port.OwnDefinition;
 import dev.catamaran.tool.upgrade.process.ProgressTimer;
 import dev.catamaran.tool.upgrade.report.UpgradeReport;
 import java.io.PrintWriter;
@@ -32,8 +33,6 @@ record UpgradePrinter(CommandSpec verb, boolean json, ProgressTimer timer)
 
     /** Neither done nor failed: the job waits in JRAFT for a person. */
     static final int UNCONFIRMED = 5;
-
-    static final String HANDED_OVER = "Your own tool manages the servers again.";
 
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss");
 
@@ -96,8 +95,10 @@ record UpgradePrinter(CommandSpec verb, boolean json, ProgressTimer timer)
     }
 
     /** As progress, since standard output holds one answer. */
-    void firstJobEnded(UpgradeJob.Ending ending) {
-        progress("The first of two jobs has ended. " + UpgradeReport.headline(ending.result()));
+    void jobEnded(UpgradeJob.Ending ending) {
+        progress(
+                "This job has ended, and another follows. "
+                        + UpgradeReport.headline(ending.result()));
         ending.summary().stream()
                 .filter(line -> line.startsWith("Security:  closed"))
                 .forEach(this::progress);
@@ -120,7 +121,7 @@ record UpgradePrinter(CommandSpec verb, boolean json, ProgressTimer timer)
                                 ? "Your definition matches the running servers, so the handover"
                                         + " would restart none."
                                 : "Handed over: your definition matches the running servers. "
-                                        + HANDED_OVER;
+                                        + OwnDefinition.HANDED_OVER;
         print(
                 Map.of("outcome", dryRun ? "PLANNED" : "HANDED_OVER", "message", text),
                 List.of(text));
@@ -197,24 +198,19 @@ record UpgradePrinter(CommandSpec verb, boolean json, ProgressTimer timer)
         String address =
                 file.companion().filter(node -> ofCompanion).orElse(file.nodes().get(0)).address();
         List<PlannedCommand> commands = new ArrayList<>();
-        for (CommandName name : step.commands()) {
+        for (CommandName name : step.kind().commands()) {
             file.arguments(name, address)
                     .forEach(arguments -> commands.add(new PlannedCommand(name.key(), arguments)));
         }
         return commands;
     }
 
-    int ending(UpgradeJob.Ending ending, String again) {
-        return ending(ending, "restart ", again);
-    }
-
     /**
      * Prints how a run ended, and returns the exit code.
      *
-     * @param restartVerb the verb that resumes a job of restarts, with a blank at its end
      * @param again the arguments with which the job is found again; empty if it cannot be resumed
      */
-    int ending(UpgradeJob.Ending ending, String restartVerb, String again) {
+    int ending(UpgradeJob.Ending ending, String again) {
         Outcome outcome = ending.result().outcome();
         JobProgress progress = ending.result().progress();
         List<String> lines = new ArrayList<>(List.of(UpgradeReport.headline(ending.result())));
@@ -227,14 +223,16 @@ record UpgradePrinter(CommandSpec verb, boolean json, ProgressTimer timer)
         lines.addAll(ending.summary());
         if (!again.isEmpty() && progress.current().isPresent() && outcome != Outcome.REFUSED) {
             lines.add(
-                    "Go on:     catamaran upgrade "
-                            + (progress.rollback() ? "rollback " : "")
-                            + (progress.restarts() ? restartVerb : "")
+                    "Go on:     "
+                            + progress.spec().purpose().command()
+                            + (progress.rollback() ? " rollback " : " ")
                             + again
                             + (outcome == Outcome.UNCONFIRMED ? " --yes" : ""));
             if (!progress.rollback()
                     && (progress.remaining().contains(Step.of(Step.Kind.FINALIZED))
-                            || progress.current().filter(Step::swapsForward).isPresent())) {
+                            || progress.current()
+                                    .filter(one -> one.has(Step.Property.UPGRADES_NACOS))
+                                    .isPresent())) {
                 lines.add("Roll back: catamaran upgrade rollback " + again);
             }
         }

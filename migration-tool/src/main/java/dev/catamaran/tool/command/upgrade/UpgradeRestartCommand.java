@@ -1,5 +1,6 @@
 package dev.catamaran.tool.command.upgrade;
 
+import dev.catamaran.tool.upgrade.job.JobSpec;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -35,6 +36,6 @@ final class UpgradeRestartCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        return run.drive(spec, UpgradeRun.Goal.RESTART);
+        return run.drive(spec, JobSpec.Purpose.RESTART);
     }
 }

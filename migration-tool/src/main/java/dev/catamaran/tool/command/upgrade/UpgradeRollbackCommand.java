@@ -37,6 +37,6 @@ final class UpgradeRollbackCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        return run.drive(spec, UpgradeRun.Goal.ROLLBACK);
+        return run.rollBack(spec);
     }
 }

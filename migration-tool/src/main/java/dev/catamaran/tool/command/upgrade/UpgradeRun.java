@@ -2,7 +2,7 @@ package dev.catamaran.tool.command.upgrade;
 
 import dev.catamaran.tool.command.common.JournalOptions;
 import dev.catamaran.tool.command.common.OrderlyExit;
-import dev.catamaran.tool.command.common.ToolVersion;
+import dev.catamaran.tool.command.upgrade.UpgradeOptions.Session;
 import dev.catamaran.tool.job.Job;
 import dev.catamaran.tool.job.Journal;
 import dev.catamaran.tool.job.JournalException;
@@ -10,28 +10,29 @@ import dev.catamaran.tool.job.NoJournalException;
 import dev.catamaran.tool.job.Worker;
 import dev.catamaran.tool.live.admin.OrderResult;
 import dev.catamaran.tool.live.admin.StatusText;
-import dev.catamaran.tool.upgrade.Handover;
-import dev.catamaran.tool.upgrade.JobProgress;
-import dev.catamaran.tool.upgrade.Platform;
-import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.driver.Admission;
 import dev.catamaran.tool.upgrade.driver.Driver;
 import dev.catamaran.tool.upgrade.driver.InheritedJob;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
-import dev.catamaran.tool.upgrade.file.Way;
+import dev.catamaran.tool.upgrade.job.JobProgress;
+import dev.catamaran.tool.upgrade.job.JobSpec.Purpose;
 import dev.catamaran.tool.upgrade.kubernetes.JobLauncher;
 import dev.catamaran.tool.upgrade.live.MemberTokens;
 import dev.catamaran.tool.upgrade.live.UpgradeJob;
-import dev.catamaran.tool.upgrade.plan.Planner;
 import dev.catamaran.tool.upgrade.plan.Step;
+import dev.catamaran.tool.upgrade.port.Platform;
+import dev.catamaran.tool.upgrade.port.StepFailedException;
+import dev.catamaran.tool.upgrade.procedure.Procedure;
 import dev.catamaran.tool.upgrade.process.ProgressTimer;
+import dev.catamaran.tool.upgrade.task.Options;
 import java.io.Console;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
@@ -45,20 +46,9 @@ import picocli.CommandLine.ParameterException;
 /** The options of the verbs that drive a cluster, and the run that they describe. */
 final class UpgradeRun {
 
-    /** The verbs that drive a cluster. */
-    enum Goal {
-        UPGRADE,
-        ROLLBACK,
-        RESTART,
-        HANDOVER,
-        SECURE
-    }
-
     private static final String FINALIZE = "After FINALIZED there is no rollback.";
     private static final String THIS_STEP = "This step cannot be undone.";
-    private static final String OUTAGE =
-            "The server must restart, and is down for 20 s to a minute.";
-    private static final String SECURE = "The plan above changes the servers' security settings.";
+
     private static final String REMAINING_STEPS =
             "The next step cannot be undone. Your confirmation also covers all later steps.";
 
@@ -115,22 +105,38 @@ final class UpgradeRun {
 
     @Mixin private JournalOptions journals;
 
-    int drive(CommandSpec verb, Goal goal) throws IOException, InterruptedException {
-        try (UpgradeOptions.Session session = common.open(verb)) {
-            return JobLauncher.isNeeded(session.file())
-                    ? launch(session, verb, goal)
-                    : drive(
-                            goal == Goal.UPGRADE || goal == Goal.ROLLBACK
-                                    ? session
-                                    : session.forRestart(),
-                            verb,
-                            goal);
+    int drive(CommandSpec verb, Purpose purpose) throws IOException, InterruptedException {
+        return drive(verb, purpose, false);
+    }
+
+    int rollBack(CommandSpec verb) throws IOException, InterruptedException {
+        return drive(verb, Purpose.UPGRADE, true);
+    }
+
+    private int drive(CommandSpec verb, Purpose purpose, boolean rollsBack)
+            throws IOException, InterruptedException {
+        try (Session session = common.open(verb)) {
+            try {
+                if (JobLauncher.isNeeded(session.file())) {
+                    return launch(session, verb, purpose);
+                }
+                session.requireLogin();
+                OptionalInt exitCode;
+                do {
+                    exitCode = runJob(session, verb, purpose, rollsBack);
+                    takeOver = false;
+                    acceptMissing = false;
+                } while (exitCode.isEmpty());
+                return exitCode.getAsInt();
+            } catch (StepFailedException refusal) {
+                return session.printer().refusal(String.valueOf(refusal.getMessage()));
+            }
         }
     }
 
     /** The Job has no terminal, so it pauses before FINALIZED, and the question is asked here. */
-    private int launch(UpgradeOptions.Session session, CommandSpec verb, Goal goal)
-            throws IOException, InterruptedException {
+    private int launch(Session session, CommandSpec verb, Purpose purpose)
+            throws IOException, StepFailedException, InterruptedException {
         if (workDir != null || !journals.again().isEmpty()) {
             throw new ParameterException(
                     verb.commandLine(),
@@ -138,33 +144,29 @@ final class UpgradeRun {
                             + " PersistentVolumeClaim. Leave out --work-dir, --journal and"
                             + " --journal-url");
         }
-        try {
-            JobLauncher.Result result = common.launch(session, words(goal));
-            if (result.exitCode() == UpgradePrinter.UNCONFIRMED
-                    && typesYes(question(session.file(), goal))) {
-                yes = true;
-                takeOver = false;
-                acceptMissing = false;
-                result = common.launch(session, words(goal));
-            }
-            return session.printer().relay(result);
-        } catch (StepFailedException refusal) {
-            return session.printer().refusal(String.valueOf(refusal.getMessage()));
+        UpgradeFile file = session.file();
+        String question =
+                Procedure.of(purpose, file.strategy())
+                        .question(file)
+                        .orElse(
+                                file.hasMembers() && file.then().isEmpty()
+                                        ? FINALIZE
+                                        : REMAINING_STEPS);
+        JobLauncher.Result result = common.launch(session, words(verb));
+        if (result.exitCode() == UpgradePrinter.UNCONFIRMED && typesYes(question)) {
+            yes = true;
+            takeOver = false;
+            acceptMissing = false;
+            result = common.launch(session, words(verb));
         }
-    }
-
-    private static String question(UpgradeFile file, Goal goal) {
-        if (goal == Goal.HANDOVER || goal == Goal.SECURE) {
-            return goal == Goal.SECURE ? SECURE : OUTAGE;
-        }
-        return file.way() == Way.STAGED && file.then().isEmpty() ? FINALIZE : REMAINING_STEPS;
+        return session.printer().relay(result);
     }
 
     /** This run's verb and options, for a Job. */
-    private List<String> words(Goal goal) {
+    private List<String> words(CommandSpec verb) {
         return Stream.of(
                         "upgrade",
-                        goal == Goal.UPGRADE ? "" : goal.name().toLowerCase(Locale.ROOT),
+                        verb.name().equals("upgrade") ? "" : verb.name(),
                         dryRun ? "--dry-run" : "",
                         until == null ? "" : "--until=" + until,
                         yes ? "--yes" : "",
@@ -175,150 +177,90 @@ final class UpgradeRun {
                 .toList();
     }
 
-    private int drive(UpgradeOptions.Session session, CommandSpec verb, Goal goal)
-            throws IOException, InterruptedException {
-        Path folders = workDir == null ? session.jobs() : workDir;
-        UpgradePrinter printer = session.printer();
-        try {
-            session.requireLogin();
-            UpgradeJob job =
-                    new UpgradeJob(
-                            session.observer(),
-                            session.cluster(),
-                            session.source(),
-                            folders,
-                            new ToolVersion().getVersion()[0]);
-            Optional<Job> unfinished = unfinished(journals, job);
-            // before any server is read, since the platform resolves the names of containers
-            Platform platform = session.platformForCheck();
-            MemberTokens tokens = new MemberTokens(platform.inspector());
-            session.cluster().useJobToken(tokens);
-            Optional<InheritedJob> inherited =
-                    takeOver
-                            ? Optional.of(job.inheritance(unfinished, platform, common.accepted()))
-                            : Optional.empty();
-            UpgradeOptions.Session due =
-                    session.current(
-                            takeOver
-                                    ? inherited.flatMap(InheritedJob::job).map(JobProgress::target)
-                                    : UpgradeJob.target(unfinished));
-            if (!due.file().equals(session.file())) {
-                return drive(due, verb, goal);
-            }
-            Admission admission = job.admission(unfinished, inherited);
-            Optional<Handover> handover = platform.inspector().handover();
-            if ((goal == Goal.RESTART || goal == Goal.SECURE)
-                    && handover.isPresent()
-                    && handover.get().blocksRestart()) {
-                throw new StepFailedException(
-                        "the handover is open, and the template has not been checked. Run catamaran"
-                                + " upgrade handover first, which also restarts the servers");
-            }
-            Optional<JobProgress> planned =
-                    switch (goal) {
-                        case UPGRADE -> Optional.of(admission.upgrade(platform, common.accepted()));
-                        case ROLLBACK ->
-                                Optional.of(
-                                        admission.rollback(platform.inspector()::targetRelease));
-                        case RESTART -> Optional.of(admission.restart(platform, common.accepted()));
-                        case HANDOVER -> admission.handover(platform, common.accepted());
-                        case SECURE -> admission.secure(platform, common.accepted());
-                    };
-            if (planned.isEmpty() && goal == Goal.SECURE) {
-                return printer.nothingToSecure(job.securityLines(Optional.empty()));
-            }
-            if (planned.isEmpty()) {
-                if (!dryRun && handover.isPresent()) {
-                    handover.get().complete();
-                }
-                return printer.handedOver(handover.isPresent(), dryRun);
-            }
-            JobProgress progress = planned.get();
-            if (goal == Goal.ROLLBACK
-                    && unfinished.isEmpty()
-                    && progress.steps().get(0).kind() == Step.Kind.RETURN
-                    && inherited.flatMap(InheritedJob::job).isEmpty()
-                    && session.file().way().hasOutage()) {
-                requireWayBack(session, platform, progress.target());
-            }
-            List<Step> steps = steps(progress, verb);
-            if (dryRun) {
-                return printer.plan(session.file(), steps);
-            }
-            boolean needsConsent =
-                    goal == Goal.SECURE
-                            || (goal == Goal.HANDOVER && session.file().way() == Way.SINGLE);
-            if (needsConsent
-                    && progress.done().isEmpty()
-                    && !yes
-                    && !typesYes(question(session.file(), goal))) {
-                return printer.unconfirmed(question(session.file(), goal));
-            }
-            if (unfinished.isEmpty() || takeOver) {
-                requireWritable(folders);
-                if (goal == Goal.UPGRADE && session.file().hasMembers()) {
-                    tokens.issue(session.observer().state(), session.token());
-                }
-            }
-            try (Journal journal = journals.open(System.getenv());
-                    OrderlyExit exit = new OrderlyExit()) {
-                exit.watch();
-                if (goal == Goal.HANDOVER) {
-                    handover.orElseThrow().begin();
-                }
-                UpgradeJob.Ending ending =
-                        job.run(journal, unfinished, progress, session::platform, options(printer));
-                if (goal == Goal.HANDOVER
-                        && ending.result().outcome() == Driver.Outcome.RESTARTED) {
-                    handover.orElseThrow().complete();
-                    ending = ending.with("Handover:  complete. " + UpgradePrinter.HANDED_OVER);
-                }
-                if (ending.result().outcome() != Driver.Outcome.UPGRADED
-                        || session.file().then().isEmpty()
-                        || until != null
-                        || !ending.harm().isEmpty()) {
-                    if (ending.result().outcome() == Driver.Outcome.UPGRADED) {
-                        session.file()
-                                .then()
-                                .ifPresent(
-                                        next ->
-                                                printer.progress(
-                                                        "The job to %s has not begun. Read the report, and run the command again"
-                                                                .formatted(next)));
-                    }
-                    return printer.ending(
-                            ending,
-                            goal.name().toLowerCase(Locale.ROOT) + " ",
-                            session.source()
-                                    + journals.again()
-                                    + common.accepted().stream()
-                                            .sorted()
-                                            .map(key -> " --accept " + key)
-                                            .collect(Collectors.joining()));
-                }
-                printer.firstJobEnded(ending);
-            }
-            takeOver = false;
-            acceptMissing = false;
-            return drive(session.onward(), verb, goal);
-        } catch (StepFailedException refusal) {
-            return printer.refusal(String.valueOf(refusal.getMessage()));
-        }
-    }
+    /** Runs the job that is due. Returns no exit code if the next job of the route is to follow. */
+    private OptionalInt runJob(Session whole, CommandSpec verb, Purpose purpose, boolean rollsBack)
+            throws IOException, StepFailedException, InterruptedException {
+        Path folders = workDir == null ? whole.jobs() : workDir;
+        UpgradePrinter printer = whole.printer();
+        UpgradeJob any = whole.job(folders);
+        Optional<Job> unfinished = read(journals, any::unfinished);
+        // before any server is read, since the platform resolves the names of containers
+        Platform first = whole.platformForCheck();
+        MemberTokens tokens = new MemberTokens(first.inspector());
+        whole.cluster().useJobToken(tokens);
+        Optional<InheritedJob> inherited =
+                takeOver
+                        ? Optional.of(any.inheritance(unfinished, first, whole.accepted()))
+                        : Optional.empty();
+        boolean upgrades = purpose == Purpose.UPGRADE && !rollsBack;
+        Session due =
+                whole.due(
+                        takeOver ? inherited.flatMap(InheritedJob::job) : any.progress(unfinished),
+                        read(journals, any::lastUpgrade),
+                        upgrades);
+        Session session =
+                purpose == Purpose.UPGRADE ? due : due.with(due.file().forRestart(), Set.of());
 
-    private static void requireWayBack(
-            UpgradeOptions.Session session, Platform platform, String release)
-            throws StepFailedException, InterruptedException {
-        try {
-            platform.inspector().requireWayBack(release);
-        } catch (IOException e) {
-            throw new StepFailedException("the rollback cannot begin: " + e.getMessage());
+        UpgradeJob job = session.job(folders);
+        Admission admission =
+                job.admission(
+                        unfinished, inherited, session.platformForCheck(), session.accepted());
+        Optional<JobProgress> planned =
+                rollsBack ? Optional.of(admission.rollback()) : admission.begin(purpose);
+        if (planned.isEmpty()) {
+            return OptionalInt.of(
+                    purpose == Purpose.SECURE
+                            ? printer.nothingToSecure(job.securityLines(Optional.empty()))
+                            : printer.handedOver(false, dryRun));
         }
-        Optional<String> other = session.target().filter(target -> !target.equals(release));
-        if (other.isPresent()) {
-            throw new StepFailedException(
-                    "the server runs Nacos %s, and this file leads to %s. To leave %1$s, use the file that led to it"
-                            .formatted(release, other.get()));
+        JobProgress progress = planned.get();
+        List<Step> steps = steps(progress, verb);
+        boolean changesNoServer = purpose == Purpose.HANDOVER && progress.steps().size() == 1;
+        if (dryRun) {
+            return OptionalInt.of(
+                    changesNoServer
+                            ? printer.handedOver(true, true)
+                            : printer.plan(session.file(), steps));
+        }
+        Optional<String> question =
+                Procedure.of(purpose, session.file().strategy())
+                        .question(session.file())
+                        .filter(text -> progress.done().isEmpty() && !changesNoServer && !yes);
+        if (question.isPresent() && !typesYes(question.get())) {
+            return OptionalInt.of(printer.unconfirmed(question.get()));
+        }
+        if (unfinished.isEmpty() || takeOver) {
+            requireWritable(folders);
+            if (upgrades && session.file().hasMembers()) {
+                tokens.issue(session.observer().state(), session.token());
+            }
+        }
+
+        try (Journal journal = journals.open(System.getenv());
+                OrderlyExit exit = new OrderlyExit()) {
+            exit.watch();
+            UpgradeJob.Ending ending =
+                    job.run(journal, unfinished, progress, session::platform, options(session));
+            Driver.Outcome outcome = ending.result().outcome();
+            if (outcome == Driver.Outcome.UPGRADED && !session.file().then().isEmpty()) {
+                if (until == null && ending.harm().isEmpty()) {
+                    printer.jobEnded(ending);
+                    return OptionalInt.empty();
+                }
+                printer.progress(
+                        "The job to %s has not begun. Read the report, and run the command again"
+                                .formatted(session.file().then().get(0).release()));
+            }
+            String accepted =
+                    whole.accepted().stream()
+                            .sorted()
+                            .map(key -> " --accept " + key)
+                            .collect(Collectors.joining());
+            return OptionalInt.of(
+                    changesNoServer && outcome == Driver.Outcome.RESTARTED
+                            ? printer.handedOver(true, false)
+                            : printer.ending(
+                                    ending, session.source() + journals.again() + accepted));
         }
     }
 
@@ -333,11 +275,16 @@ final class UpgradeRun {
         }
     }
 
+    /** Something that a journal may have. */
+    interface Lookup<T> {
+        Optional<T> in(Journal journal) throws IOException, StepFailedException;
+    }
+
     /** Makes no journal, so that a dry run or a refusal leaves nothing behind. */
-    static Optional<Job> unfinished(JournalOptions journals, UpgradeJob job)
+    static <T> Optional<T> read(JournalOptions journals, Lookup<T> lookup)
             throws IOException, StepFailedException {
         try (Journal journal = journals.openExisting(System.getenv())) {
-            return job.unfinished(journal);
+            return lookup.in(journal);
         } catch (NoJournalException none) {
             return Optional.empty();
         } catch (JournalException broken) {
@@ -352,7 +299,7 @@ final class UpgradeRun {
         }
         List<String> names = progress.steps().stream().map(Step::name).toList();
         int last =
-                Planner.position(progress.steps(), until)
+                progress.position(until)
                         .orElseThrow(
                                 () ->
                                         new ParameterException(
@@ -363,15 +310,15 @@ final class UpgradeRun {
         return progress.remaining().subList(0, Math.max(0, last + 1 - progress.done().size()));
     }
 
-    private Driver.Options options(UpgradePrinter printer) {
-        return new Driver.Options(
+    private Options options(Session session) {
+        return new Options(
                 Optional.ofNullable(until),
                 acceptMissing,
                 takeOver,
-                preview -> confirms(preview, printer),
+                preview -> confirms(preview, session.printer()),
                 System.getProperty("user.name", "unknown"),
                 Worker.here().host(),
-                common.accepted(),
+                session.accepted(),
                 step -> yes || typesYes(THIS_STEP),
                 restoreEdits);
     }

@@ -1,5 +1,6 @@
 package dev.catamaran.tool.command.upgrade;
 
+import dev.catamaran.tool.upgrade.job.JobSpec;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -38,6 +39,6 @@ final class UpgradeSecureCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        return run.drive(spec, UpgradeRun.Goal.SECURE);
+        return run.drive(spec, JobSpec.Purpose.SECURE);
     }
 }

@@ -16,6 +16,7 @@ import dev.catamaran.tool.live.nacos.ServerKind;
 import dev.catamaran.tool.live.nacos.ServerReply;
 import dev.catamaran.tool.live.nacos.Transport;
 import dev.catamaran.tool.model.UpgradeLock;
+import dev.catamaran.tool.release.Trait;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -37,12 +38,6 @@ import tools.jackson.databind.node.MissingNode;
 /** Looks at running real servers from outside, without changing them. */
 public final class VitalsReader implements AutoCloseable {
 
-    /** The first with a raft port in the naming module. */
-    private static final MemberVersion WITH_RAFT_PORT = version("1.4.0");
-
-    /** The first without the model of 1.x, in which services can be mixed. */
-    private static final MemberVersion WITHOUT_1X = version("2.2.0");
-
     private static final int DEFAULT_PORT = 8848;
     private static final int RAFT_OFFSET = -1_000;
     private static final int CLIENTS_OFFSET = 1_000;
@@ -57,10 +52,6 @@ public final class VitalsReader implements AutoCloseable {
         this.http = new HttpLook(access);
     }
 
-    private static MemberVersion version(String text) {
-        return MemberVersion.parse(text).orElseThrow();
-    }
-
     /**
      * Looks at one server.
      *
@@ -69,7 +60,7 @@ public final class VitalsReader implements AutoCloseable {
      * @param roles the ports that must be open at this address, if its version has them
      */
     public Vitals look(URI base, Optional<MemberVersion> version, Set<Role> roles) {
-        boolean mayMix = version.map(v -> v.compareTo(WITHOUT_1X) < 0).orElse(true);
+        boolean mayMix = version.map(Trait.READS_1X_STORE::test).orElse(true);
         MixedServices mixed = mayMix ? MixedServices.of(http.at(base)) : MixedServices.NONE;
         return new Vitals(
                 base.getAuthority(),
@@ -123,11 +114,11 @@ public final class VitalsReader implements AutoCloseable {
 
     private List<Port> ports(URI base, MemberVersion version, Set<Role> roles) {
         List<Port> ports = new ArrayList<>();
-        if (roles.contains(Role.RAFT) && version.compareTo(WITH_RAFT_PORT) >= 0) {
+        if (roles.contains(Role.RAFT) && Trait.KEEPS_RECORDS_IN_JRAFT.test(version)) {
             int raft = port(base) + RAFT_OFFSET;
             ports.add(new Port(raft, Role.RAFT, grpc.checkGrpc(host(base), raft)));
         }
-        if (!version.below2()) {
+        if (Trait.SERVES_GRPC.test(version)) {
             ports.addAll(grpcPorts(base, roles));
         }
         return ports;
@@ -163,7 +154,7 @@ public final class VitalsReader implements AutoCloseable {
 
     /** Which routes a server of this release has. */
     public static ServerKind kind(Optional<MemberVersion> version) {
-        boolean v3 = version.filter(known -> known.major() >= 3).isPresent();
+        boolean v3 = version.filter(Trait.NACOS_3).isPresent();
         return v3 ? ServerKind.ANY_WITH_V3 : ServerKind.ANY_WITH_V1;
     }
 

@@ -14,6 +14,7 @@ import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.tool.live.nacos.CatalogJson.Host;
 import dev.catamaran.tool.live.nacos.CatalogJson.Listed;
 import dev.catamaran.tool.model.config.ConfigKey;
+import dev.catamaran.tool.release.Trait;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -152,7 +153,7 @@ public record Catalog(Transport transport, ServerKind kind) {
             throws IOException {
         Map<ServiceKey, Summary> services = new HashMap<>();
         // with instances, the code of 1.x (also in 2.0 and 2.1) counts pages from 0
-        for (int page = withInstances && !kind.isAtLeast(2, 2) ? 0 : 1; ; page++) {
+        for (int page = withInstances && !kind.has(Trait.HAS_ONLY_2X_STORE) ? 0 : 1; ; page++) {
             int before = services.size();
             ServerReply reply = transport.send(listing(namespace, withInstances).page(page, PAGE));
             List<Listed> items =
@@ -239,7 +240,7 @@ public record Catalog(Transport transport, ServerKind kind) {
         for (String cluster : settings.get().clusters().keySet()) {
             instances.addAll(unlessAbsent(instances(key, cluster), CatalogJson.RAW));
         }
-        if (instances.isEmpty() && !kind.isV3() && kind.isAtLeast(2, 2)) {
+        if (instances.isEmpty() && !kind.isV3() && kind.has(Trait.HAS_ONLY_2X_STORE)) {
             // only v2 tells the kind of a service without instances
             ServerReply v2 = transport.send(get("/v2/ns/service").apart(key));
             return Optional.of(EntryForm.withKind(settings.get(), v2.anyJson().path("data")));

@@ -6,6 +6,7 @@ import dev.catamaran.tool.model.config.Config;
 import dev.catamaran.tool.model.config.ConfigKey;
 import dev.catamaran.tool.model.config.LastModified;
 import dev.catamaran.tool.model.config.Release;
+import dev.catamaran.tool.release.Trait;
 import java.io.IOException;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
@@ -265,7 +266,7 @@ public final class ConfigClient {
     }
 
     public boolean hasConditionalPublish() {
-        return kind.isAtLeast(2, 3);
+        return kind.has(Trait.HAS_CONDITIONAL_PUBLISH);
     }
 
     ServerCall publication(Release release) {

@@ -1,6 +1,8 @@
 package dev.catamaran.tool.live.nacos;
 
 import dev.catamaran.tool.live.RefusedException;
+import dev.catamaran.tool.release.NacosReleases;
+import dev.catamaran.tool.release.Trait;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -84,14 +86,9 @@ public final class Detection {
     }
 
     private static ServerKind byVersion(LiveServer server, String version) throws RefusedException {
-        if (version.startsWith("1.")) {
-            return new ServerKind(Generation.V1X, version);
-        }
-        if (version.startsWith("2.")) {
-            return new ServerKind(Generation.V2X, version);
-        }
-        if (version.startsWith("3.")) {
-            return new ServerKind(Generation.V3X, version);
+        if (NacosReleases.hasListedMajor(version)) {
+            Generation withV1 = Trait.SERVES_GRPC.test(version) ? Generation.V2X : Generation.V1X;
+            return new ServerKind(Trait.NACOS_3.test(version) ? Generation.V3X : withV1, version);
         }
         throw new RefusedException(
                 server.address()

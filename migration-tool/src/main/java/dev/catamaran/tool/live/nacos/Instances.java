@@ -8,7 +8,7 @@ import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.registry.records.LegacyExtras;
 import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.tool.live.nacos.CatalogJson.Host;
-import dev.catamaran.tool.release.NacosReleases;
+import dev.catamaran.tool.release.Trait;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -107,7 +107,7 @@ public record Instances(Transport transport, ServerKind kind) {
     private boolean needsV1(InstanceRecord instance) {
         return instance.ephemeral()
                 && kind.isV3()
-                && NacosReleases.is(kind.version(), NacosReleases::forwardsOnlyV1Writes);
+                && Trait.FORWARDS_ONLY_V1_WRITES.test(kind.version());
     }
 
     public void register(InstanceRecord instance) throws IOException {
@@ -169,7 +169,7 @@ public record Instances(Transport transport, ServerKind kind) {
         }
         ServerCall call = heartbeat(instance);
         // a light heartbeat never creates an instance, but 1.1 knows only the full one
-        boolean full = kind.generation() == Generation.V1X && !kind.isAtLeast(1, 2);
+        boolean full = kind.generation() == Generation.V1X && !kind.has(Trait.HAS_PERMISSIONS);
         if (full) {
             InstanceKey key = instance.key();
             Beat beat =

@@ -1,5 +1,6 @@
 package dev.catamaran.tool.live.nacos;
 
+import dev.catamaran.tool.release.Trait;
 import java.io.IOException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -25,7 +26,7 @@ public record ParameterLimits(boolean checked, int maxMetadata) {
      * checks off or raise the limit; the defaults hold where the server does not tell.
      */
     public static ParameterLimits of(LiveServer server, ServerKind kind) throws IOException {
-        if (!kind.isAtLeast(2, 3)) {
+        if (!kind.has(Trait.CHECKS_PARAMETERS)) {
             return NONE;
         }
         String path = kind.isV3() ? "/v3/admin/ns/ops/switches" : ServerApi.SWITCHES;

@@ -3,6 +3,7 @@ package dev.catamaran.tool.live.nacos;
 import dev.catamaran.tool.live.Polling;
 import dev.catamaran.tool.live.nacos.ClusterApi.Group;
 import dev.catamaran.tool.live.nacos.ClusterApi.Node;
+import dev.catamaran.tool.release.Trait;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -76,7 +77,7 @@ public final class Readiness {
 
     /** 2.0 and 2.1 answer from the model of 1.x until their whole cluster is upgraded. */
     private boolean usesModelOf1x() throws IOException {
-        if (kind.generation() == Generation.V1X || kind.isAtLeast(2, 2)) {
+        if (kind.generation() == Generation.V1X || kind.has(Trait.HAS_ONLY_2X_STORE)) {
             return kind.generation() == Generation.V1X;
         }
         ServerReply upgrade = server.probe(ServerCall.get(ServerApi.UPGRADE_METRICS));

@@ -10,6 +10,7 @@ import dev.catamaran.registry.records.OverrideRecord;
 import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.registry.records.ServiceRecord;
 import dev.catamaran.tool.live.Polling;
+import dev.catamaran.tool.release.Trait;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -86,7 +87,7 @@ public final class RegistryWriter {
      * the form of a PUT, which in 1.x also registers an instance that is not there yet.
      */
     private boolean ignoresPostForms() {
-        return kind.generation() == Generation.V1X && kind.isAtLeast(1, 4);
+        return kind.has(Trait.IGNORES_POST_FORMS);
     }
 
     private String registration() {

@@ -1,5 +1,6 @@
 package dev.catamaran.tool.live.nacos;
 
+import dev.catamaran.tool.release.Trait;
 import java.io.IOException;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -263,7 +264,7 @@ public record ServerApi(Transport transport, ServerKind kind) {
     /** Whether a Nacos server shows default switches in place of its own, as 2.1 can. */
     public boolean hidesSwitches() throws IOException {
         return "false".equals(switches().get("doubleWriteEnabled"))
-                && state().version().startsWith("2.1.");
+                && Trait.HAS_OPTIONAL_DOUBLE_WRITE.test(state().version());
     }
 
     /** The request that turns pushes on or off, in this server's memory only. */

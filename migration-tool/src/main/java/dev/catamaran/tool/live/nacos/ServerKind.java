@@ -2,8 +2,9 @@ package dev.catamaran.tool.live.nacos;
 
 import static java.util.Objects.requireNonNull;
 
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import dev.catamaran.tool.release.NacosReleases;
+import dev.catamaran.tool.release.Trait;
+import java.util.Optional;
 
 /**
  * What a server is.
@@ -12,8 +13,6 @@ import java.util.regex.Pattern;
  * @param version what it says; empty if it does not say
  */
 public record ServerKind(Generation generation, String version) {
-
-    private static final Pattern RELEASE = Pattern.compile("(\\d{1,4})\\.(\\d{1,4})");
 
     /** For the calls of the v1 API that 1.2 to 2.x and Catamaran members take alike. */
     public static final ServerKind ANY_WITH_V1 = new ServerKind(Generation.V2X, "");
@@ -32,7 +31,7 @@ public record ServerKind(Generation generation, String version) {
 
     /** Whether it says that it is Nacos 1.0 or 1.1: no permissions, no choice of namespace ids. */
     public boolean isBefore12() {
-        return generation == Generation.V1X && isAtLeast(1, 0) && !isAtLeast(1, 2);
+        return has(Trait.NEEDS_FULL_HEARTBEATS);
     }
 
     /**
@@ -50,18 +49,18 @@ public record ServerKind(Generation generation, String version) {
 
     /** Whether a service that is created there can take ephemeral instances afterwards. */
     public boolean createsEphemeralServices() {
-        return generation != Generation.V2X || isAtLeast(2, 2);
+        return generation != Generation.V2X || has(Trait.HAS_ONLY_2X_STORE);
     }
 
-    /** Whether it says that it is this Nacos release or a later one. */
-    public boolean isAtLeast(int major, int minor) {
-        Matcher release = RELEASE.matcher(version);
-        if (generation == Generation.CATAMARAN || !release.lookingAt()) {
-            return generation == Generation.V3X && major < 3;
-        }
-        int itsMajor = Integer.parseInt(release.group(1));
-        return itsMajor > major
-                || (itsMajor == major && Integer.parseInt(release.group(2)) >= minor);
+    /**
+     * Whether the release that it names has a trait. One with the v3 API is at least the first 3.x.
+     */
+    public boolean has(Trait trait) {
+        return NacosReleases.reported(version)
+                .filter(any -> generation != Generation.CATAMARAN)
+                .or(() -> Optional.of(Trait.NACOS_3.first()).filter(any -> isV3()))
+                .filter(trait)
+                .isPresent();
     }
 
     @Override

@@ -22,6 +22,7 @@ import dev.catamaran.tool.live.nacos.Readiness;
 import dev.catamaran.tool.live.nacos.RegistryWriter;
 import dev.catamaran.tool.live.nacos.ServerKind;
 import dev.catamaran.tool.model.config.Namespace;
+import dev.catamaran.tool.release.Trait;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
@@ -114,7 +115,7 @@ public final class LiveRegistry implements AutoCloseable {
         Gaps gaps = new Gaps();
         new Readiness(server, kind).await().ifPresent(doubt -> gaps.doubt(doubt.text()));
         RegistryScan survey = survey(gaps, progress);
-        if (kind.isAtLeast(2, 2)) {
+        if (kind.has(Trait.HAS_ONLY_2X_STORE)) {
             survey.compareWith(new PersistentClients(server, kind));
         }
         return survey.result(false);

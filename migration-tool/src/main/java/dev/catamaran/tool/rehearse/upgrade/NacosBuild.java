@@ -3,6 +3,8 @@ package dev.catamaran.tool.rehearse.upgrade;
 import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.tool.home.ServerJar;
 import dev.catamaran.tool.model.Refusal;
+import dev.catamaran.tool.release.Trait;
+import dev.catamaran.tool.release.UpgradePolicy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +25,8 @@ public record NacosBuild(Path folder, MemberVersion version, Path java) {
     public static NacosBuild old(Path folder, Path java) throws IOException, Refusal {
         NacosBuild build = open("--old", folder, java);
         MemberVersion version = build.version();
-        if (version.major() != 1 || version.minor() != 4 || version.patch() == 0) {
+        if (!Trait.CHANGES_RAFT_AFTER_START.test(version)
+                || !UpgradePolicy.canPrecedeMember(version)) {
             throw new Refusal(
                     ("--old %s is Nacos %s. Name a 1.4.1 or later 1.4; for other versions, leave"
                          + " --old and --new out to rehearse the phases on your records.")
@@ -40,7 +43,7 @@ public record NacosBuild(Path folder, MemberVersion version, Path java) {
     /** The Nacos 2.x of {@code --new}. */
     public static NacosBuild next(Path folder, Path java) throws IOException, Refusal {
         NacosBuild build = open("--new", folder, java);
-        if (build.version().major() != 2 || build.version().minor() < 3) {
+        if (!UpgradePolicy.canFollowMember(build.version())) {
             throw new Refusal(
                     "--new %s is Nacos %s. Name one from 2.3 to 2.5."
                             .formatted(folder, build.version()));

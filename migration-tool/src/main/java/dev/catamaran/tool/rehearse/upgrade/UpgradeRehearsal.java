@@ -9,15 +9,16 @@ import dev.catamaran.tool.live.Credentials;
 import dev.catamaran.tool.members.LaunchSpec;
 import dev.catamaran.tool.members.PortAllocator;
 import dev.catamaran.tool.model.Refusal;
-import dev.catamaran.tool.upgrade.Observer;
-import dev.catamaran.tool.upgrade.StepFailedException;
-import dev.catamaran.tool.upgrade.Ticker;
-import dev.catamaran.tool.upgrade.driver.Driver;
 import dev.catamaran.tool.upgrade.file.CommandName;
+import dev.catamaran.tool.upgrade.job.JobSpec;
 import dev.catamaran.tool.upgrade.live.HttpCluster;
 import dev.catamaran.tool.upgrade.live.UpgradeJob;
+import dev.catamaran.tool.upgrade.observer.Observer;
 import dev.catamaran.tool.upgrade.plan.Software;
 import dev.catamaran.tool.upgrade.plan.Step;
+import dev.catamaran.tool.upgrade.port.StepFailedException;
+import dev.catamaran.tool.upgrade.port.Ticker;
+import dev.catamaran.tool.upgrade.task.Options;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -108,9 +109,11 @@ public final class UpgradeRehearsal {
             return job.run(
                     journal,
                     Optional.empty(),
-                    job.admission(Optional.empty(), Optional.empty()).upgrade(servers, Set.of()),
+                    job.admission(Optional.empty(), Optional.empty(), servers, Set.of())
+                            .begin(JobSpec.Purpose.UPGRADE)
+                            .orElseThrow(),
                     jobFolder -> servers,
-                    new Driver.Options(
+                    new Options(
                             Optional.empty(),
                             false,
                             false,

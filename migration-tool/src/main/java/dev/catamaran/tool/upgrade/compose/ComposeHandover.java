@@ -1,13 +1,13 @@
 package dev.catamaran.tool.upgrade.compose;
 
-import dev.catamaran.tool.upgrade.GitIgnore;
-import dev.catamaran.tool.upgrade.Handover;
 import dev.catamaran.tool.upgrade.container.ComposeChanges;
 import dev.catamaran.tool.upgrade.container.Container;
 import dev.catamaran.tool.upgrade.container.DefinitionFindings;
 import dev.catamaran.tool.upgrade.container.DockerEngine;
 import dev.catamaran.tool.upgrade.file.Compose;
 import dev.catamaran.tool.upgrade.plan.Finding;
+import dev.catamaran.tool.upgrade.port.OwnDefinition;
+import dev.catamaran.tool.upgrade.process.GitIgnore;
 import dev.catamaran.tool.upgrade.traffic.Bash;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -26,7 +26,7 @@ import tools.jackson.databind.JsonNode;
  * container that was made from another definition at once, so the driver does that first.
  */
 record ComposeHandover(DockerEngine engine, Workspace workspace, Containers containers)
-        implements Handover {
+        implements OwnDefinition {
 
     /** Finds the container of a node. */
     interface Containers {

@@ -12,6 +12,7 @@ import dev.catamaran.tool.upgrade.container.NewFile;
 import dev.catamaran.tool.upgrade.file.Compose;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import dev.catamaran.tool.upgrade.process.Resources;
+import dev.catamaran.tool.upgrade.route.NewRoute;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,15 +28,9 @@ import java.util.stream.Stream;
  * Finds the Nacos cluster of a running Compose project, and writes its upgrade file.
  *
  * @param files the Compose files, as absolute paths
- * @param via the images of the releases that a roll passes
  */
 public record ComposeInit(
-        DockerEngine engine,
-        List<Path> files,
-        String image,
-        String nacos2Image,
-        List<String> via,
-        boolean offline)
+        DockerEngine engine, List<Path> files, String image, NewRoute route, boolean offline)
         implements NewFile.Source {
 
     @Override
@@ -59,12 +54,14 @@ public record ComposeInit(
             return "";
         }
         requireAllFiles(running, services, findings);
-        Compose compose = new Compose(model.project(), List.of(), "", image, nacos2Image, services);
+        Compose compose =
+                new Compose(model.project(), List.of(), "", image, route.target(), services);
         List<String> nodes = List.copyOf(services.keySet());
         String companion = "nacos-companion:" + member(nodes.get(0)).port();
-        return head(model.project(), services)
-                + new ComposeCheck(engine, compose, model)
-                        .forNewFile(nodes, companion, via, offline, findings);
+        String keys =
+                new ComposeCheck(engine, compose, model)
+                        .forNewFile(nodes, companion, route, offline, findings);
+        return head(model.project(), services) + keys;
     }
 
     /** The project may have been named by {@code -p}, which only its containers tell. */
@@ -171,6 +168,6 @@ public record ComposeInit(
                 (at, service) -> nodes.append(line.formatted(quoted(at), quoted(service))));
         String paths = quoted(files.stream().map(Path::toString).toList());
         return Resources.text("compose/upgrade.yaml")
-                .formatted(quoted(project), paths, quoted(image), quoted(nacos2Image), nodes);
+                .formatted(quoted(project), paths, quoted(image), quoted(route.target()), nodes);
     }
 }

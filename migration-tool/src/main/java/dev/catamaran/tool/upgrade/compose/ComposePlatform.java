@@ -4,8 +4,6 @@ import static dev.catamaran.tool.upgrade.container.ContainerShell.HOME;
 import static dev.catamaran.tool.upgrade.container.DockerEngine.join;
 
 import dev.catamaran.tool.model.Member;
-import dev.catamaran.tool.upgrade.Handover;
-import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.compose.Workspace.Stage;
 import dev.catamaran.tool.upgrade.container.Container;
 import dev.catamaran.tool.upgrade.container.ContainerAddresses;
@@ -13,13 +11,13 @@ import dev.catamaran.tool.upgrade.container.ContainerSettings;
 import dev.catamaran.tool.upgrade.container.DockerEngine;
 import dev.catamaran.tool.upgrade.container.EngineCheck;
 import dev.catamaran.tool.upgrade.container.EnginePlatform;
-import dev.catamaran.tool.upgrade.container.ReleaseImages;
 import dev.catamaran.tool.upgrade.container.SavedFiles;
 import dev.catamaran.tool.upgrade.file.Compose;
-import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.platform.PlatformContext;
 import dev.catamaran.tool.upgrade.platform.Request;
 import dev.catamaran.tool.upgrade.platform.ServerRole;
+import dev.catamaran.tool.upgrade.port.OwnDefinition;
+import dev.catamaran.tool.upgrade.port.StepFailedException;
 import dev.catamaran.tool.upgrade.process.CommandProcess.Input;
 import dev.catamaran.tool.upgrade.process.CommandProcess.Output;
 import dev.catamaran.tool.upgrade.settings.StoredVariables;
@@ -103,9 +101,9 @@ public final class ComposePlatform extends EnginePlatform {
      */
     private Optional<Path> fileOfEarlierJob() throws IOException, InterruptedException {
         String finalFile = "compose\\.nacos[2-][^,]*";
-        List<String> images = ReleaseImages.named(file.via(), compose.nacos2Image());
+
         return engine.containers(filter(compose)).stream()
-                .filter(one -> file.way() == Way.ROLLING && !images.contains(one.imageName()))
+                .filter(one -> !file.hasMembers() && !one.imageName().equals(compose.nacos2Image()))
                 .map(one -> Path.of(one.label("project.config_files")))
                 .filter(path -> path.startsWith(workspace.folder()))
                 .filter(path -> String.valueOf(path.getFileName()).matches(finalFile))
@@ -254,12 +252,12 @@ public final class ComposePlatform extends EnginePlatform {
     }
 
     @Override
-    public Optional<Handover> handover() {
+    public Optional<OwnDefinition> definition() {
         return Optional.of(new ComposeHandover(engine, workspace, this::existing));
     }
 
     private Path finalFile() {
-        return file.hasMembers() ? workspace.file(Stage.NACOS2) : workspace.file(knownTarget());
+        return file.hasMembers() ? workspace.file(Stage.NACOS2) : workspace.file(targetForAdvice());
     }
 
     /** An abandoned handover must not decide how the upgraded servers restart. */
@@ -318,7 +316,7 @@ public final class ComposePlatform extends EnginePlatform {
     public List<String> summaryLines() {
         Path source = workspace.sources().get(0);
         return List.of(
-                "Handover:  still open. Merge %s into your Compose file, append secrets.env to its .env, and then run catamaran upgrade handover with the same file."
+                "OwnDefinition:  still open. Merge %s into your Compose file, append secrets.env to its .env, and then run catamaran upgrade handover with the same file."
                         .formatted(workspace.folder().resolve("compose.changes.yaml")),
                 "Warning:   until then, do not run docker compose up on %s. The old file would start the old release again, perhaps without your data, and a changed one would restart the servers without protection."
                         .formatted(source));

@@ -7,7 +7,7 @@ import static dev.catamaran.tool.upgrade.container.EnginePlatform.member;
 import dev.catamaran.registry.settings.JobToken;
 import dev.catamaran.registry.settings.ProcessSettings;
 import dev.catamaran.tool.companion.ImageVariables;
-import dev.catamaran.tool.release.NacosReleases;
+import dev.catamaran.tool.release.Trait;
 import dev.catamaran.tool.upgrade.container.ComposeChanges;
 import dev.catamaran.tool.upgrade.container.ConsolePorts;
 import dev.catamaran.tool.upgrade.container.ContainerSettings;
@@ -115,7 +115,7 @@ record Workspace(Path base, Compose compose, Optional<Node> companion) {
 
     /** The same for a release that follows another Nacos directly. */
     List<String> compose(String release, String image) throws IOException {
-        boolean isNacos3 = NacosReleases.isNacos3(NacosReleases.version(release));
+        boolean isNacos3 = Trait.NACOS_3.test(release);
         return compose(file(release), successors(image, isNacos3));
     }
 

@@ -1,7 +1,7 @@
 package dev.catamaran.tool.upgrade.container;
 
 import dev.catamaran.tool.live.HostNames;
-import dev.catamaran.tool.upgrade.Ticker;
+import dev.catamaran.tool.upgrade.port.Ticker;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;

@@ -1,8 +1,8 @@
 package dev.catamaran.tool.upgrade.container;
 
-import dev.catamaran.tool.upgrade.StepFailedException;
-import dev.catamaran.tool.upgrade.Ticker;
 import dev.catamaran.tool.upgrade.platform.Request;
+import dev.catamaran.tool.upgrade.port.StepFailedException;
+import dev.catamaran.tool.upgrade.port.Ticker;
 import dev.catamaran.tool.upgrade.process.CommandProcess.Input;
 import dev.catamaran.tool.upgrade.process.CommandProcess.Output;
 import dev.catamaran.tool.upgrade.process.ProgramRunner;

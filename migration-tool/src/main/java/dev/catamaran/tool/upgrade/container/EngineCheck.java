@@ -2,14 +2,17 @@ package dev.catamaran.tool.upgrade.container;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.tool.companion.Nacos3Settings;
 import dev.catamaran.tool.model.Member;
-import dev.catamaran.tool.release.NacosReleases;
+import dev.catamaran.tool.release.Strategy;
+import dev.catamaran.tool.release.ToolRelease;
+import dev.catamaran.tool.release.Trait;
 import dev.catamaran.tool.upgrade.callers.AccessLog;
+import dev.catamaran.tool.upgrade.file.CommonKeys;
 import dev.catamaran.tool.upgrade.file.EngineDeployment;
 import dev.catamaran.tool.upgrade.file.TargetPlugins;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
-import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.live.SchemaAnswer;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
@@ -19,6 +22,7 @@ import dev.catamaran.tool.upgrade.plan.Software;
 import dev.catamaran.tool.upgrade.platform.PlatformContext;
 import dev.catamaran.tool.upgrade.platform.PluginJars;
 import dev.catamaran.tool.upgrade.process.LoginException;
+import dev.catamaran.tool.upgrade.route.NewRoute;
 import dev.catamaran.tool.upgrade.traffic.AccessLogScript;
 import dev.catamaran.tool.upgrade.traffic.DelayWrites;
 import java.io.IOException;
@@ -53,7 +57,7 @@ public abstract class EngineCheck {
     private final Map<String, ContainerSettings> settings = new LinkedHashMap<>();
     private final Map<String, List<String>> mounts = new HashMap<>();
     private final Map<String, ContainerShell> shells = new HashMap<>();
-    private boolean current = true;
+
     private boolean offline;
 
     protected EngineCheck(EngineDeployment deployment, List<DockerEngine> engines) {
@@ -62,8 +66,9 @@ public abstract class EngineCheck {
     }
 
     /** Whether a node runs the operator's image, and not one that the driver has put there. */
-    protected abstract boolean runsOwnImage(String address)
-            throws IOException, InterruptedException;
+    protected boolean runsOwnImage(String address) {
+        return true;
+    }
 
     /** Checks a node that runs the old Nacos, and calls {@link #readSettings}. */
     protected abstract void node(String address) throws IOException, InterruptedException;
@@ -112,7 +117,7 @@ public abstract class EngineCheck {
     public String forNewFile(
             List<String> nodes,
             String companion,
-            List<String> via,
+            NewRoute route,
             boolean stopsAll,
             List<Finding> found)
             throws IOException, InterruptedException {
@@ -124,11 +129,13 @@ public abstract class EngineCheck {
             node(address);
         }
         Optional<ContainerSettings> first = settings.values().stream().findFirst();
-        Way way =
-                Way.of(nodes.size(), first.map(one -> one.process().version()).orElse(""), offline);
-        images(way, via);
-        first.flatMap(any -> Finding.ofVia(way, via)).ifPresent(found::add);
-        found.addAll(findings);
+        String running = first.map(one -> one.process().version()).orElse("");
+        Strategy strategy = Strategy.of(nodes.size(), running, offline);
+        route.plan(strategy, running, this::releaseIn, found);
+        for (String image : found.isEmpty() ? route.named() : List.<String>of()) {
+            images(image, false);
+        }
+        findings.stream().distinct().forEach(found::add);
         // the login and --accept are given later, to upgrade check
         ContainerSettings.judge(settings, true, false, Set.of()).findings().stream()
                 .filter(finding -> !finding.check().equals("setting-dropped"))
@@ -139,8 +146,20 @@ public abstract class EngineCheck {
         String contextPath = first.orElseThrow().contextPath();
         AccessLog.Source logs =
                 node -> requireNonNull(shells.get(node)).text(AccessLogScript.of(contextPath));
-        return way.settings(companion, contextPath, via)
-                + DelayWrites.setting(way, List.copyOf(shells.keySet()), logs);
+        return CommonKeys.text(strategy, companion, contextPath)
+                + DelayWrites.setting(List.copyOf(shells.keySet()), logs);
+    }
+
+    /** Empty unless the engine has such an image of Nacos. */
+    private Optional<MemberVersion> releaseIn(String image) throws InterruptedException {
+        try {
+            DockerEngine engine = engines.get(0);
+            return engine.imageId(image).isEmpty()
+                    ? Optional.empty()
+                    : MemberVersion.parse(engine.shellIn(image).nacosVersion());
+        } catch (IOException unusable) {
+            return Optional.empty();
+        }
     }
 
     CheckResult runAndSave(
@@ -150,10 +169,8 @@ public abstract class EngineCheck {
             Set<String> accepted)
             throws IOException, InterruptedException {
         UpgradeFile file = platform.file;
-        offline = file.way() == Way.OFFLINE;
-        if (file.way() == Way.ROLLING) {
-            images.ifPresent(read -> roll(cluster, read));
-        }
+        offline = file.replacement().stopsCluster();
+
         Optional<String> target = images.map(ReleaseImages::target);
         for (NodeState node : cluster.nodes()) {
             if (file.hasMembers()
@@ -222,8 +239,7 @@ public abstract class EngineCheck {
         for (Map.Entry<String, ContainerSettings> node : settings.entrySet()) {
             String address = node.getKey();
             List<String> entries = List.of();
-            if (NacosReleases.isNacos3(NacosReleases.version(target))
-                    && !cluster.node(address).runs(Software.NACOS_3)) {
+            if (Trait.NACOS_3.test(target) && !cluster.node(address).runs(Software.NACOS_3)) {
                 DockerEngine engine = platform.engine(address);
                 Set<Integer> taken = chosen.computeIfAbsent(engine, any -> new HashSet<>());
                 taken.addAll(engine.usedPorts());
@@ -249,16 +265,8 @@ public abstract class EngineCheck {
     private CheckResult database(EnginePlatform platform, String version)
             throws IOException, InterruptedException {
         String address = settings.keySet().iterator().next();
-        List<String> options = new ArrayList<>(List.of("--to=" + version));
-        if (current) {
-            options.add("--digests");
-        } else {
-            notes.add(
-                    deployment.image()
-                            + " holds an earlier Catamaran, so the database is compared with the"
-                            + " server only at the trial start.");
-        }
-        return SchemaAnswer.of(address, platform.checkSchema(address, options));
+        return SchemaAnswer.of(
+                address, platform.checkSchema(address, List.of("--to=" + version, "--digests")));
     }
 
     /**
@@ -278,60 +286,48 @@ public abstract class EngineCheck {
         return findings;
     }
 
-    /** Returns the releases, if every image can be used on every engine. */
-    Optional<ReleaseImages> images(Way way, List<String> via)
+    /** Returns the target's release, if its image can be used on every engine. */
+    Optional<ReleaseImages> images(String target, boolean followsMembers)
             throws IOException, InterruptedException {
-        Map<String, String> releases = new LinkedHashMap<>();
-        List<String> images = ReleaseImages.named(via, deployment.nacos2Image());
-        String own = deployment.image();
+        Optional<ReleaseImages> images = Optional.empty();
         for (DockerEngine engine : engines) {
             findings.addAll(controllers(engine.containers()));
+            requireOwnRelease(engine);
             try {
-                current &= !isUsable(engine, own) || isCurrent(engine, own);
+                if (isUsable(engine, target) && images.isEmpty()) {
+                    String release =
+                            ReleaseImages.require(
+                                    engine.shellIn(target).nacosVersion(), followsMembers);
+                    images = Optional.of(new ReleaseImages(Map.of(target, release)));
+                }
             } catch (IOException e) {
                 badImage(
-                        own + " does not run Catamaran: " + e.getMessage(),
-                        "name an image that was built from Catamaran's Dockerfile. Its Java needs"
-                                + " Docker 20.10.10 or later");
-            }
-            for (String image : images) {
-                try {
-                    if (isUsable(engine, image) && !releases.containsKey(image)) {
-                        String release = engine.shellIn(image).nacosVersion();
-                        releases.put(image, ReleaseImages.require(release, way));
-                    }
-                } catch (IOException e) {
-                    badImage(
-                            image + " cannot be used: " + e.getMessage(),
-                            ReleaseImages.remedy(way));
-                }
+                        target + " cannot be used: " + e.getMessage(),
+                        ReleaseImages.remedy(followsMembers));
             }
         }
-        return Optional.of(new ReleaseImages(releases))
-                .filter(all -> releases.size() == images.size());
+        return images;
     }
 
-    /**
-     * Existing upgrade files name images of earlier Catamaran releases, which lack some actions.
-     */
-    static boolean isCurrent(DockerEngine engine, String image)
-            throws IOException, InterruptedException {
-        return engine.shellIn(image)
-                .text("catamaran --version && catamaran upgrade home --help")
-                .contains("rebuild-logs");
-    }
-
-    /**
-     * Refuses such an image for a roll that needs the rebuild. Those releases refused that roll
-     * too.
-     */
-    private void roll(ClusterState cluster, ReleaseImages images) {
-        List<NodeState> nodes = cluster.nodes();
-        if (!current && nodes.stream().anyMatch(one -> one.runsRelease(images::needRebuiltLogs))) {
+    /** The driver calls verbs in its image, which another release may lack. */
+    private void requireOwnRelease(DockerEngine engine) throws InterruptedException {
+        String own = deployment.image();
+        try {
+            String found =
+                    isUsable(engine, own)
+                            ? engine.shellIn(own).text("catamaran --version").strip()
+                            : ToolRelease.title();
+            if (!found.equals(ToolRelease.title())) {
+                badImage(
+                        "%s holds %s, and the driver is %s"
+                                .formatted(own, found, ToolRelease.title()),
+                        "build the image again from the release of this driver");
+            }
+        } catch (IOException e) {
             badImage(
-                    deployment.image()
-                            + " holds an earlier Catamaran, which cannot rebuild raft logs",
-                    "build the image again from the release of this driver");
+                    own + " does not run Catamaran: " + e.getMessage(),
+                    "name an image that was built from Catamaran's Dockerfile. Its Java needs"
+                            + " Docker 20.10.10 or later");
         }
     }
 

@@ -34,7 +34,7 @@ public record EngineCleanup(EnginePlatform platform) implements Cleanup {
     public List<Leftover> list() throws IOException, InterruptedException {
         List<Leftover> all = new ArrayList<>();
         // a single server can return after its upgrade, from the saved settings
-        Kind settings = platform.file.way().hasOutage() ? Kind.OLD_RELEASE : Kind.SECRETS;
+        Kind settings = platform.file.replacement().hasOutage() ? Kind.OLD_RELEASE : Kind.SECRETS;
         addLocal(all, settings, "project.json", SavedFiles.LOCALES, "secret-seed");
         addLocal(
                 all, Kind.SECRETS, "compose.helpers.yaml", "compose.catamaran.yaml", JobToken.FILE);

@@ -9,8 +9,6 @@ import dev.catamaran.tool.companion.Nacos3Settings;
 import dev.catamaran.tool.live.HostNames;
 import dev.catamaran.tool.live.ServerAddress;
 import dev.catamaran.tool.model.Member;
-import dev.catamaran.tool.upgrade.StepFailedException;
-import dev.catamaran.tool.upgrade.TrafficControl;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.file.Compose;
 import dev.catamaran.tool.upgrade.file.EngineDeployment;
@@ -26,6 +24,8 @@ import dev.catamaran.tool.upgrade.platform.Request;
 import dev.catamaran.tool.upgrade.platform.ServerControl;
 import dev.catamaran.tool.upgrade.platform.ServerRole;
 import dev.catamaran.tool.upgrade.platform.TrialClient;
+import dev.catamaran.tool.upgrade.port.StepFailedException;
+import dev.catamaran.tool.upgrade.port.TrafficControl;
 import dev.catamaran.tool.upgrade.process.CommandProcess.Input;
 import dev.catamaran.tool.upgrade.process.CommandProcess.Output;
 import dev.catamaran.tool.upgrade.settings.SettingsControl;
@@ -167,7 +167,8 @@ public abstract class EnginePlatform implements ServerControl {
             if (!badPlugins.isEmpty()) {
                 return CheckResult.of(badPlugins);
             }
-            Optional<ReleaseImages> images = check.images(file.way(), file.via());
+            Optional<ReleaseImages> images =
+                    check.images(deployment.nacos2Image(), file.hasMembers());
             releases = images.orElse(null);
             return check.runAndSave(this, images, cluster, accepted);
         } catch (IOException e) {
@@ -188,13 +189,11 @@ public abstract class EnginePlatform implements ServerControl {
     }
 
     /** For advice, which must not fail. */
-    protected String knownTarget() {
+    protected String targetForAdvice() {
         try {
-            return target();
+            return knownTarget().orElse("VERSION");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return "VERSION";
-        } catch (IOException imageIsGone) {
             return "VERSION";
         }
     }
@@ -312,14 +311,7 @@ public abstract class EnginePlatform implements ServerControl {
             }
             throw new IOException(running.get() + " runs again, so its data cannot be changed");
         }
-        if (change == DataChange.REBUILD_LOGS
-                && !EngineCheck.isCurrent(engine(address), deployment.image())) {
-            context.log()
-                    .accept(
-                            "  warning: %s holds an earlier Catamaran, so Nacos 2.x gets the raft logs as they are. Build the image again to have them rebuilt"
-                                    .formatted(deployment.image()));
-            return;
-        }
+
         if (original.isPresent() || container(address).isEmpty()) {
             // under another name, since pack and unpack transfer all input and output
             Request preparation =

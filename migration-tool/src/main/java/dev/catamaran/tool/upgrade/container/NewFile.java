@@ -1,9 +1,10 @@
 package dev.catamaran.tool.upgrade.container;
 
-import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.file.InvalidFileException;
 import dev.catamaran.tool.upgrade.file.UpgradeFileReader;
 import dev.catamaran.tool.upgrade.plan.Finding;
+import dev.catamaran.tool.upgrade.port.StepFailedException;
+import dev.catamaran.tool.upgrade.route.NewRoute;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,15 +37,16 @@ public record NewFile(String text, List<String> nodes, List<String> notes) {
      * Derives the file.
      *
      * @param earlier what the caller has found wrong already
-     * @param more further lines for the file's end
+     * @param route the one that the source plans
      * @throws StepFailedException with every reason why there is no file
      */
-    public static NewFile of(Source source, List<Finding> earlier, String more)
+    public static NewFile of(Source source, List<Finding> earlier, NewRoute route)
             throws StepFailedException, InterruptedException {
         List<Finding> findings = new ArrayList<>(earlier);
         try {
             List<String> notes = new ArrayList<>();
-            String text = source.text(findings, notes) + more;
+            String text = source.text(findings, notes) + route.lines();
+            notes.addAll(0, route.notes());
             if (findings.isEmpty()) {
                 return new NewFile(
                         text, UpgradeFileReader.parse("the new file", text).addresses(), notes);
@@ -52,11 +54,14 @@ public record NewFile(String text, List<String> nodes, List<String> notes) {
         } catch (IOException e) {
             findings.add(source.unreadable(e));
         } catch (InvalidFileException e) {
-            String withoutThen =
-                    "leave out --then, and name 3.x as the target if catamaran plan shows a direct"
-                            + " upgrade";
-            String remedy = more.isEmpty() ? Finding.OTHER_WAYS : withoutThen;
-            findings.add(Finding.of("", "unsupported", e, remedy));
+            findings.add(
+                    Finding.of(
+                            "",
+                            "unsupported",
+                            e,
+                            route.lines().contains("then:")
+                                    ? "name only the route's first release, " + route.target()
+                                    : Finding.OTHER_WAYS));
         }
         throw StepFailedException.of("no file was written", findings);
     }

@@ -3,13 +3,10 @@ package dev.catamaran.tool.upgrade.container;
 import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.release.UpgradePolicy;
-import dev.catamaran.tool.upgrade.file.Way;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -18,18 +15,16 @@ import java.util.stream.Stream;
  * @param releases the release in each image, the target last
  */
 public record ReleaseImages(Map<String, String> releases) {
-    /** The images that a file names, the target last. */
+    /** A job's images, the target last. Only one that 0.6.0 or earlier began passes others. */
     public static List<String> named(List<String> via, String target) {
         return Stream.concat(via.stream().filter(image -> !image.equals(target)), Stream.of(target))
                 .distinct()
                 .toList();
     }
 
-    /**
-     * Fails unless a release can be the target of this way; the planner judges those of the others.
-     */
-    public static String require(String release, Way way) throws IOException {
-        if (way == Way.STAGED
+    /** Fails unless a release can follow members. The route's check judges the other targets. */
+    public static String require(String release, boolean followsMembers) throws IOException {
+        if (followsMembers
                 && MemberVersion.parse(release).filter(UpgradePolicy::canFollowMember).isEmpty()) {
             throw new IOException("it holds Nacos " + release);
         }
@@ -37,11 +32,11 @@ public record ReleaseImages(Map<String, String> releases) {
     }
 
     /** What to do about an image that cannot be used. */
-    public static String remedy(Way way) {
-        return way == Way.STAGED
+    public static String remedy(boolean followsMembers) {
+        return followsMembers
                 ? "name an image of Nacos "
                         + UpgradePolicy.STAGED_TARGETS
-                        + ". Nacos 3.x can follow it with --then"
+                        + ". Later releases follow under then"
                 : "name an image of Nacos";
     }
 
@@ -51,18 +46,6 @@ public record ReleaseImages(Map<String, String> releases) {
 
     public String target() {
         return versions().get(releases.size() - 1);
-    }
-
-    /** Whether a roll from this release through these images must rebuild its raft logs. */
-    public boolean needRebuiltLogs(MemberVersion from) {
-        List<MemberVersion> way = new ArrayList<>(List.of(from));
-        versions().stream()
-                .map(NacosReleases::version)
-                .filter(one -> one.compareTo(from) > 0)
-                .sorted()
-                .forEachOrdered(way::add);
-        return IntStream.range(1, way.size())
-                .anyMatch(i -> NacosReleases.needsRebuiltLogs(way.get(i - 1), way.get(i)));
     }
 
     /** The value for {@code schema --to}. */

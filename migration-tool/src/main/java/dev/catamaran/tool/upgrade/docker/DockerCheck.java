@@ -48,21 +48,16 @@ final class DockerCheck extends EngineCheck {
             "(com\\.docker\\.swarm|io\\.kubernetes|com\\.hashicorp\\.nomad)\\..*";
 
     private final DockerHosts hosts;
-    private final List<String> via;
+
     private final Map<String, Container> containers = new LinkedHashMap<>();
 
-    DockerCheck(DockerHosts hosts, List<String> via) throws IOException, InterruptedException {
+    DockerCheck(DockerHosts hosts) throws IOException, InterruptedException {
         super(hosts.docker(), hosts.engines());
         this.hosts = hosts;
-        this.via = via;
+
         for (DockerEngine engine : hosts.engines()) {
             engine.requireUsable();
         }
-    }
-
-    @Override
-    protected boolean runsOwnImage(String address) throws IOException, InterruptedException {
-        return hosts.container(address).filter(one -> via.contains(one.imageName())).isEmpty();
     }
 
     @Override

@@ -18,6 +18,7 @@ import dev.catamaran.tool.upgrade.plan.Finding;
 import dev.catamaran.tool.upgrade.process.ProgramRunner;
 import dev.catamaran.tool.upgrade.process.Resources;
 import dev.catamaran.tool.upgrade.process.Ssh;
+import dev.catamaran.tool.upgrade.route.NewRoute;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -40,8 +41,7 @@ public record DockerInit(
         String login,
         Optional<Path> sshConfig,
         String image,
-        String nacos2Image,
-        List<String> via,
+        NewRoute route,
         boolean offline)
         implements NewFile.Source {
 
@@ -174,7 +174,7 @@ public record DockerInit(
             list.append(
                     "  - {address: %s, container: %s}\n".formatted(quoted(node.getKey()), where));
         }
-        DockerRun docker = new DockerRun("", image, nacos2Image, Optional.empty(), locations);
+        DockerRun docker = new DockerRun("", image, route.target(), Optional.empty(), locations);
         DockerHosts hosts = new DockerHosts(docker, programs, new Ssh(sshConfig));
         Map.Entry<Member, Container> first = nodes.entrySet().iterator().next();
         String companion =
@@ -183,10 +183,16 @@ public record DockerInit(
                         : "nacos-companion:" + first.getKey().port();
         Optional<String> path = sshConfig.map(file -> quoted(file.toAbsolutePath().normalize()));
         String config = path.map("  ssh-config: %s\n"::formatted).orElse("");
-        return Resources.text("docker/upgrade.yaml")
-                        .formatted(quoted(image), quoted(nacos2Image), config, list)
-                + new DockerCheck(hosts, via)
+        String keys =
+                new DockerCheck(hosts)
                         .forNewFile(
-                                List.copyOf(locations.keySet()), companion, via, offline, findings);
+                                List.copyOf(locations.keySet()),
+                                companion,
+                                route,
+                                offline,
+                                findings);
+        return Resources.text("docker/upgrade.yaml")
+                        .formatted(quoted(image), quoted(route.target()), config, list)
+                + keys;
     }
 }

@@ -6,8 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.catamaran.registry.settings.ProcessSettings;
 import dev.catamaran.tool.companion.ImageVariables;
 import dev.catamaran.tool.model.Member;
-import dev.catamaran.tool.release.NacosReleases;
-import dev.catamaran.tool.upgrade.StepFailedException;
+import dev.catamaran.tool.release.Trait;
 import dev.catamaran.tool.upgrade.container.ComposeChanges;
 import dev.catamaran.tool.upgrade.container.ConsolePorts;
 import dev.catamaran.tool.upgrade.container.Container;
@@ -23,6 +22,7 @@ import dev.catamaran.tool.upgrade.file.UpgradeFile;
 import dev.catamaran.tool.upgrade.platform.PlatformContext;
 import dev.catamaran.tool.upgrade.platform.Request;
 import dev.catamaran.tool.upgrade.platform.ServerRole;
+import dev.catamaran.tool.upgrade.port.StepFailedException;
 import dev.catamaran.tool.upgrade.process.CommandProcess.Input;
 import dev.catamaran.tool.upgrade.process.CommandProcess.Output;
 import dev.catamaran.tool.upgrade.process.Resources;
@@ -117,7 +117,7 @@ public final class DockerPlatform extends EnginePlatform {
 
     @Override
     protected EngineCheck newCheck() throws IOException, InterruptedException {
-        return new DockerCheck(hosts, file.via());
+        return new DockerCheck(hosts);
     }
 
     private SavedContainer original(String address) throws IOException {
@@ -170,7 +170,7 @@ public final class DockerPlatform extends EnginePlatform {
     private ContainerDefinition release(String address, String release)
             throws IOException, InterruptedException {
         String image = releases().requireImageOf(release);
-        return nacos(address, image, NacosReleases.isNacos3(NacosReleases.version(release)));
+        return nacos(address, image, Trait.NACOS_3.test(release));
     }
 
     private ContainerDefinition nacos(String address, String image, boolean isNacos3)

@@ -1,60 +1,40 @@
 package dev.catamaran.tool.upgrade.driver;
 
-import dev.catamaran.judgement.Phase;
-import dev.catamaran.registry.digest.RegistryTable;
-import dev.catamaran.registry.reconcile.Difference;
-import dev.catamaran.tool.live.admin.OrderResult;
-import dev.catamaran.tool.live.nacos.replay.PublicRoutes;
-import dev.catamaran.tool.security.SecurityState;
-import dev.catamaran.tool.upgrade.ClientBarrier;
-import dev.catamaran.tool.upgrade.ClusterClient;
-import dev.catamaran.tool.upgrade.JobProgress;
-import dev.catamaran.tool.upgrade.JobProgress.StepResult;
-import dev.catamaran.tool.upgrade.JobStore;
-import dev.catamaran.tool.upgrade.Mark;
-import dev.catamaran.tool.upgrade.Observer;
-import dev.catamaran.tool.upgrade.Platform;
-import dev.catamaran.tool.upgrade.RunningJob;
-import dev.catamaran.tool.upgrade.Saved;
-import dev.catamaran.tool.upgrade.StepFailedException;
+import dev.catamaran.tool.upgrade.barrier.ClientBarrier;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
-import dev.catamaran.tool.upgrade.file.UpgradeFile.AllowedMissing;
-import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.gate.Canaries;
 import dev.catamaran.tool.upgrade.gate.Gate;
 import dev.catamaran.tool.upgrade.gate.StepAlarm;
 import dev.catamaran.tool.upgrade.gate.Timeline;
 import dev.catamaran.tool.upgrade.gate.Watcher;
-import dev.catamaran.tool.upgrade.plan.Agreement;
-import dev.catamaran.tool.upgrade.plan.Baseline;
-import dev.catamaran.tool.upgrade.plan.ClusterState;
-import dev.catamaran.tool.upgrade.plan.Edits;
-import dev.catamaran.tool.upgrade.plan.Inventory;
-import dev.catamaran.tool.upgrade.plan.Planner;
+import dev.catamaran.tool.upgrade.hold.Holds;
+import dev.catamaran.tool.upgrade.job.JobProgress;
+import dev.catamaran.tool.upgrade.job.JobProgress.StepResult;
+import dev.catamaran.tool.upgrade.job.JobStore;
+import dev.catamaran.tool.upgrade.job.Mark;
+import dev.catamaran.tool.upgrade.job.RunningJob;
+import dev.catamaran.tool.upgrade.observer.Observer;
 import dev.catamaran.tool.upgrade.plan.Step;
-import dev.catamaran.tool.upgrade.restart.DoubleWrite;
+import dev.catamaran.tool.upgrade.port.ClusterClient;
+import dev.catamaran.tool.upgrade.port.Platform;
+import dev.catamaran.tool.upgrade.port.StepFailedException;
+import dev.catamaran.tool.upgrade.procedure.Procedure;
 import dev.catamaran.tool.upgrade.restart.Hold;
-import dev.catamaran.tool.upgrade.restart.Holds;
 import dev.catamaran.tool.upgrade.restart.Outage;
-import dev.catamaran.tool.upgrade.restart.RaftSnapshots;
-import dev.catamaran.tool.upgrade.restart.RestartStep;
 import dev.catamaran.tool.upgrade.restart.RunContext;
+import dev.catamaran.tool.upgrade.task.Options;
+import dev.catamaran.tool.upgrade.task.Run;
+import dev.catamaran.tool.upgrade.task.Task;
 import dev.catamaran.tool.upgrade.watch.Event;
 import java.io.IOException;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 
 /** Takes the steps of a job one after the other, each followed by its gate. */
 public final class Driver {
-
-    private static final long SOAK_ROUND_MS = 60_000;
 
     /** How a run ends. */
     public enum Outcome {
@@ -81,28 +61,6 @@ public final class Driver {
      */
     public record Result(Outcome outcome, String message, JobProgress progress) {}
 
-    /**
-     * What the operator asked of this run.
-     *
-     * @param until the name of the last step to take
-     * @param acceptMissing whether the first step's gate tolerates any number of missing instances
-     * @param takeOver whether the cluster's lock is taken from any other job
-     * @param confirmsFinalize asked with the dry run of FINALIZED
-     * @param accepted the settings and probes whose change the operator accepts
-     * @param confirms asked before any other step that {@link Step#needsConsent needs consent}
-     * @param restoreEdits whether the edits that an earlier run has named as lost are set again
-     */
-    public record Options(
-            Optional<String> until,
-            boolean acceptMissing,
-            boolean takeOver,
-            Predicate<OrderResult> confirmsFinalize,
-            String operator,
-            String host,
-            Set<String> accepted,
-            Predicate<Step> confirms,
-            boolean restoreEdits) {}
-
     private final Observer observer;
     private final UpgradeFile file;
     private final Options options;
@@ -110,15 +68,13 @@ public final class Driver {
     private final Canaries canaries;
     private final Gate gate;
     private final Watcher watcher;
-    private final PhaseChange phases;
+
     private final Timeline timeline;
     private final RunContext context;
     private final Holds holds;
-    private final RestartStep restarts;
-    private final CompanionControl companion;
-    private final SecureSteps secure;
+    private final Procedure procedure;
+    private final Run run;
     private boolean mustTakeLock;
-    private AllowedMissing allowedMissing;
 
     public Driver(
             Observer unwatched,
@@ -140,17 +96,9 @@ public final class Driver {
         this.gate = new Gate(observer, job, canaries, timeline, options.accepted());
         this.context = RunContext.of(observer, job, gate, watcher, barrier);
         this.holds = holds;
-        this.restarts = new RestartStep(context);
-        this.companion = new CompanionControl(observer, job, watcher);
-        this.secure = new SecureSteps(observer, job, options.accepted());
+        this.procedure = Procedure.of(progress.spec().purpose(), progress.spec().strategy());
+        this.run = new Run(context, timeline, holds, procedure.holds(file), options);
         this.mustTakeLock = options.takeOver();
-        this.phases =
-                new PhaseChange(
-                        observer,
-                        job,
-                        options.operator(),
-                        (progress.rollback() ? "rollback" : "upgrade") + " job " + store.id());
-        this.allowedMissing = options.acceptMissing() ? AllowedMissing.ALL : file.allowedMissing();
     }
 
     /** Runs until the job ends or stops; however it stops, its holds are released. */
@@ -198,7 +146,11 @@ public final class Driver {
             String cause = String.valueOf(e.getMessage());
             return undoesHarm()
                             && !(e instanceof StepFailedException.UndoWouldNotHelp)
-                            && job.progress().current().filter(this::hasChangeToUndo).isPresent()
+                            && job.progress()
+                                    .current()
+                                    .flatMap(step -> procedure.task(step).undo())
+                                    .filter(undo -> undo.isNeeded(run))
+                                    .isPresent()
                     ? undo(cause)
                     : stop(Outcome.FAILED, cause);
         } catch (IOException e) {
@@ -227,14 +179,6 @@ public final class Driver {
         return file.undoesHarm() && !job.progress().rollback();
     }
 
-    private boolean hasChangeToUndo(Step step) {
-        return switch (step.kind()) {
-            case CATAMARAN, NACOS2, ROLL, LAST_ROLL, REPLACE -> restarts.hasStoppedServer();
-            case MIRRORING, JRAFT -> job.has(Mark.ORDERED);
-            default -> false;
-        };
-    }
-
     /** Takes the current step back, and returns the result for the operator. */
     private String takeBack(Step step)
             throws IOException, StepFailedException, InterruptedException {
@@ -243,16 +187,8 @@ public final class Driver {
                     observer.say("undoing " + step.name() + ": " + how);
                     timeline.record(Event.Kind.UNDO, "undoing " + step.name() + ": " + how);
                 };
-        if (step.kind() != Step.Kind.MIRRORING && step.kind() != Step.Kind.JRAFT) {
-            return "The step was undone: "
-                    + restarts.undo(announce)
-                    + "."
-                    + gate.edits().describeLost();
-        }
-        Phase to = step.kind() == Step.Kind.JRAFT ? Phase.MIRRORING : Phase.LEGACY;
-        announce.accept("the members go back to " + to);
-        phases.moveTo(to, Phase.LEGACY);
-        return "The step was undone: the members are in " + to + " again.";
+        return "The step was undone: "
+                + procedure.task(step).undo().orElseThrow().run(run, announce);
     }
 
     /** Like a step, an undo goes on in the next run if this one is killed. */
@@ -300,7 +236,7 @@ public final class Driver {
         List<Step> steps = job.progress().steps();
         int last =
                 options.until()
-                        .map(name -> Planner.position(steps, name).orElseThrow())
+                        .map(name -> job.progress().position(name).orElseThrow())
                         .orElse(steps.size() - 1);
         for (int i = job.progress().done().size(); i <= last; i++) {
             Step step = steps.get(i);
@@ -308,7 +244,7 @@ public final class Driver {
             observer.log().accept(position + step.name() + ": " + step.title());
             takeLock();
             // the cluster may take no write until the inherited restart has ended
-            if (!mustTakeLock || !isInRestart()) {
+            if (!mustTakeLock || !run.isInRestart()) {
                 canaries.requireNoOtherDriver();
                 canaries.renewLock();
             }
@@ -316,37 +252,29 @@ public final class Driver {
             if (undoesHarm()) {
                 watcher.alarm().arm();
             }
-            if (step.kind() == Step.Kind.LAST_ROLL && step.crossesTo3x()) {
-                observer.say(
-                        "Before the last server of 2.x stops: "
-                                + PublicRoutes.balancerAdvice(step.to()));
-            }
-            if (step.needsConsent() && !job.has(Mark.BEGAN) && !options.confirms().test(step)) {
+            procedure.beforeStep(run);
+            Task task = procedure.task(step);
+            if (!task.consent().ask(run)) {
                 return Outcome.UNCONFIRMED;
             }
             job.markTime(Mark.BEGAN);
-            companion.restartIfEnded(step);
             if (step.kind() != Step.Kind.PREFLIGHT) {
-                protect(step);
+                run.protect();
             }
-            if (step.kind() == Step.Kind.FINALIZED && !mayFinalize(step)) {
-                job.clear(Mark.BEGAN);
-                return Outcome.UNCONFIRMED;
-            }
-            String summary = take(step) + Outage.describe(job);
+
+            String summary = task.work().run(run) + Outage.describe(job);
             String gaps = watcher.endStep();
             // a single server's outage includes them, and a resumed run has watched only a part
-            boolean included = file.way().hasOutage() && job.has(Mark.OUTAGE);
+            boolean included = file.replacement().hasOutage() && job.has(Mark.OUTAGE);
             StepResult result = result(step, included ? summary : summary + gaps);
             // a rollback may follow a step that failed with any node out of service
             returnToService(
                     (job.progress().rollback() && i == steps.size() - 1)
-                                    || (file.way() == Way.OFFLINE && job.has(Mark.NODE))
+                                    || (file.replacement().stopsCluster() && job.has(Mark.NODE))
                             ? file.addresses()
                             : job.mark(Mark.NODE).stream().toList());
-            if (i == steps.size() - 1 && !job.progress().restarts()) {
-                job.once(CommandName.HAND_BACK, file.addresses().get(0));
-                blockOldRelease();
+            if (i == steps.size() - 1) {
+                procedure.finish(run);
             }
             if (i == last) {
                 job.requireSameAfterReboot();
@@ -357,28 +285,15 @@ public final class Driver {
             }
             long seconds = (result.endedMs() - result.beganMs()) / 1000;
             observer.say("done in %d s: %s".formatted(seconds, result.summary()));
-            allowedMissing = file.allowedMissing();
         }
         if (job.progress().current().isPresent()) {
             return Outcome.PAUSED;
         }
-        if (job.progress().restarts()) {
-            return job.progress().secures() ? Outcome.SECURED : Outcome.RESTARTED;
-        }
-        return job.progress().rollback() ? Outcome.ROLLED_BACK : Outcome.UPGRADED;
-    }
-
-    /** Another tool may still know the old release, as helm rollback does. */
-    private void blockOldRelease() throws InterruptedException {
-        for (String node : job.progress().rollback() ? List.<String>of() : file.addresses()) {
-            try {
-                job.inspector().settingsControl().blockOldReleases(node);
-            } catch (IOException e) {
-                observer.warn(
-                        "an old release could still start on the data of %s: %s"
-                                .formatted(node, e.getMessage()));
-            }
-        }
+        return switch (job.spec().purpose()) {
+            case UPGRADE -> job.progress().rollback() ? Outcome.ROLLED_BACK : Outcome.UPGRADED;
+            case RESTART, HANDOVER -> Outcome.RESTARTED;
+            case SECURE -> Outcome.SECURED;
+        };
     }
 
     private void returnToService(List<String> nodes)
@@ -394,250 +309,6 @@ public final class Driver {
                             + "The server has passed its gate. Repair the hook, and run the command"
                             + " again");
         }
-    }
-
-    /** Takes one step and returns its summary. */
-    private String take(Step step) throws IOException, StepFailedException, InterruptedException {
-        switch (step.kind()) {
-            case PREFLIGHT -> preflight(step);
-            case BACKUP, EXPORT -> {
-                begin(step);
-                String first = file.addresses().get(0);
-                Inventory now = observer.inventory(first);
-                job.store().saveExport(now.records(), first);
-                job.store().save(Saved.FIRST_BASELINE, Baseline.of(List.of(now)));
-                if (step.kind() == Step.Kind.EXPORT) {
-                    job.store().saveConfigs(observer.cluster().content(), first);
-                }
-                // Derby stays untouched in the old home
-                if (step.isStaged() || job.usesMysql()) {
-                    job.once(CommandName.BACKUP_DATABASE, first);
-                }
-            }
-            case SCHEMA -> {
-                begin(step);
-                job.once(CommandName.SCHEMA, file.addresses().get(0));
-            }
-            case COMPANION -> {
-                begin(step);
-                companion.start();
-            }
-            case PROVE -> {
-                begin(step);
-                job.onceAtEveryNode(CommandName.PROVE_NACOS2);
-            }
-            case CATAMARAN,
-                    NACOS2,
-                    NACOS1,
-                    ROLL,
-                    LAST_ROLL,
-                    REPLACE,
-                    ROLL_BACK,
-                    RETURN,
-                    RESTART,
-                    RESTORE ->
-                    restarts.run();
-            case MIRRORING -> {
-                begin(step);
-                job.set(Mark.ORDERED);
-                phases.moveTo(Phase.MIRRORING, Phase.JRAFT, Phase.FINALIZED);
-            }
-            case JRAFT -> {
-                begin(step);
-                job.set(Mark.ORDERED);
-                phases.moveTo(Phase.JRAFT, Phase.FINALIZED);
-            }
-            case SOAK -> soak(step);
-            case FINALIZED -> {
-                begin(step);
-                phases.moveTo(Phase.FINALIZED);
-            }
-            case STOP_COMPANION -> {
-                gate.awaitReady(step);
-                gate.takeBaseline();
-                companion.stop();
-            }
-            case COMPARE -> {
-                begin(step);
-                String compared = gate.pass(step, allowedMissing) + "; " + changesSinceBackup();
-                if (file.addresses().size() > 1) {
-                    RaftSnapshots.takeAtEveryServer(observer, job);
-                }
-                return compared;
-            }
-
-            case DOUBLE_WRITE -> {
-                begin(step);
-                new DoubleWrite(observer).close(job, gate);
-            }
-            case REBALANCE -> {
-                begin(step);
-                String moved = context.drain().rebalance();
-                return gate.pass(step, allowedMissing) + moved;
-            }
-
-            case SECURE_SETTINGS -> {
-                begin(step);
-                secure.changeSettings();
-            }
-            case AWAIT_TOKENS -> {
-                holds.release(context, Hold.Occasion.CALM);
-                return secure.awaitTokens(step);
-            }
-            case CHANGE_SECRETS -> {
-                begin(step);
-                String pause = secure.changeSecrets();
-                return gate.pass(step, allowedMissing) + pause;
-            }
-            case VERIFY_SECURITY -> {
-                gate.awaitReady(step);
-                secure.verify().forEach(line -> timeline.record(Event.Kind.TO_DO, line));
-                return "every server refuses the old credentials";
-            }
-
-            // no gate: a cluster that would fail one is the reason to roll back
-            case BACK_TO_MIRRORING -> {
-                phases.moveTo(Phase.MIRRORING, Phase.LEGACY);
-                return "the 1.x store takes the writes";
-            }
-            case BACK_TO_LEGACY -> {
-                phases.moveTo(Phase.LEGACY);
-                return "the members are in LEGACY";
-            }
-        }
-        if (step.onlyPrepares() && watcher.edits().sawLoss()) {
-            gate.edits().track();
-        }
-        return step.onlyPrepares() ? gate.passLight(step) : gate.pass(step, allowedMissing);
-    }
-
-    private void begin(Step step) throws IOException, StepFailedException, InterruptedException {
-        gate.awaitReady(step);
-        if (!step.onlyPrepares()) {
-            gate.takeBaseline();
-        }
-    }
-
-    private void preflight(Step step)
-            throws IOException, StepFailedException, InterruptedException {
-        job.mark(Mark.EXPOSURES).stream()
-                .flatMap(String::lines)
-                .forEach(note -> timeline.record(Event.Kind.EXPOSURE, note));
-        job.mark(Mark.NOTES).stream()
-                .flatMap(String::lines)
-                .forEach(note -> timeline.record(Event.Kind.NOTE, note));
-        // a restart needs nothing installed on the nodes
-        if (!job.progress().restarts()) {
-            job.onceAtEveryNode(CommandName.CHECK_NODE);
-        }
-        begin(step);
-        // what an earlier job has left must not pass for the normal state
-        holds.release(context, Hold.Occasion.CALM);
-        canaries.lock(holds.before(observer, job.inspector()));
-        gate.fingerprint().take();
-        saveSecurity();
-        gate.edits().track();
-        // a rollback has this step only if no server needs a restart
-        if (!job.progress().rollback()) {
-            protect(step);
-        }
-    }
-
-    /** Only the summary needs it, to say what the job has closed. */
-    private void saveSecurity() throws IOException {
-        SecurityState before;
-        try {
-            before = observer.security();
-        } catch (IOException unknown) {
-            return;
-        }
-        job.store().save(Saved.SECURITY, before);
-    }
-
-    private boolean isInRestart() {
-        return job.has(Mark.NODE) || job.progress().rollback();
-    }
-
-    /** Prepares for a step that may affect applications. */
-    private void protect(Step step) throws IOException, StepFailedException, InterruptedException {
-        // a fingerprint of servers whose authentication is paused would demand that it stays so
-        if (!isInRestart()
-                && step.kind() != Step.Kind.CHANGE_SECRETS
-                && job.store().read(Saved.FINGERPRINT).isEmpty()) {
-            // a job that has taken over compares with the cluster as it has found it
-            gate.awaitReady(step);
-            holds.release(context, Hold.Occasion.CALM);
-            gate.fingerprint().take();
-        }
-        if (step.crossesTo3x()) {
-            canaries.removeEarlierConfigs();
-        }
-        holds.take(context);
-        // the driver itself sets the edits again after a stop of all servers
-        boolean mayStopAll = file.way().hasOutage() || job.progress().rollback();
-        watcher.edits().watch(mayStopAll ? Edits.NONE : job.store().baseline().edits());
-    }
-
-    /** Passes the gate every minute, each time against the instances of the minute before. */
-    private void soak(Step step) throws IOException, StepFailedException, InterruptedException {
-        begin(step);
-        long end = job.markTime(Mark.SOAKING_SINCE) + file.times().soak().toMillis();
-        for (long left = end - observer.nowMs(); left > 0; left = end - observer.nowMs()) {
-            observer.say((left + 999) / 1000 + " s of the soak are left");
-            observer.pause(Duration.ofMillis(Math.min(left, SOAK_ROUND_MS)));
-            if (left > SOAK_ROUND_MS) {
-                gate.pass(step, allowedMissing);
-                gate.renewBaseline();
-                allowedMissing = file.allowedMissing();
-            }
-        }
-        observer.awaitState(
-                "the members to verify the 1.x files for a rollback",
-                cluster -> {
-                    List<String> problems = new ArrayList<>(cluster.wayBackProblems());
-                    problems.addAll(cluster.membersNotIn(Set.of(Phase.JRAFT, Phase.FINALIZED)));
-                    return problems;
-                });
-    }
-
-    private boolean mayFinalize(Step step) throws StepFailedException, InterruptedException {
-        ClusterState cluster =
-                observer.awaitState(
-                        "every node to be ready",
-                        now ->
-                                now.anyMemberIn(Phase.FENCED)
-                                        ? List.of("a switch is under way")
-                                        : gate.unready(step, now));
-        return cluster.anyMemberIn(Phase.FINALIZED)
-                || options.confirmsFinalize().test(phases.awaitFinalizable());
-    }
-
-    private String changesSinceBackup()
-            throws IOException, StepFailedException, InterruptedException {
-        Optional<RegistryTable> before = job.store().export();
-        if (before.isEmpty()) {
-            return "the backup is in the folder of the job that this one took over, and was not"
-                    + " compared";
-        }
-        Inventory now = observer.inventory(file.addresses().get(0));
-        List<Difference> changes =
-                Agreement.differences(before.get(), now.records(), now.hidesEmptyClusters());
-        changes.stream()
-                .filter(change -> change.kind() != Difference.Kind.ADDED)
-                .forEach(
-                        one ->
-                                job.store()
-                                        .log(Agreement.describe(one, "the backup", "the cluster")));
-        // the gate of each restart has compared the records, so these changes came in between
-        return "since the backup, clients have added %d records, changed %d and removed %d"
-                .formatted(
-                        count(changes, Difference.Kind.ADDED),
-                        count(changes, Difference.Kind.CHANGED),
-                        count(changes, Difference.Kind.REMOVED));
-    }
-
-    private static long count(List<Difference> changes, Difference.Kind kind) {
-        return changes.stream().filter(change -> change.kind() == kind).count();
     }
 
     private StepResult result(Step step, String summary) {
@@ -679,7 +350,7 @@ public final class Driver {
             return new Result(Outcome.INTERRUPTED, message, job.progress());
         }
         if (step.map(Step::kind).equals(Optional.of(Step.Kind.PREFLIGHT))
-                && job.progress().paused().isEmpty()) {
+                && job.progress().holds().isEmpty()) {
             if (observer.otherDrivers(job.store().id()).isEmpty()) {
                 canaries.remove();
                 try {

@@ -1,14 +1,16 @@
 package dev.catamaran.tool.upgrade.driver;
 
 import dev.catamaran.tool.model.UpgradeLock;
-import dev.catamaran.tool.upgrade.JobProgress;
-import dev.catamaran.tool.upgrade.Mark;
-import dev.catamaran.tool.upgrade.Observer;
-import dev.catamaran.tool.upgrade.PlatformInspector;
-import dev.catamaran.tool.upgrade.SharedProgress;
-import dev.catamaran.tool.upgrade.StepFailedException;
+import dev.catamaran.tool.upgrade.hold.Holds;
+import dev.catamaran.tool.upgrade.job.JobProgress;
+import dev.catamaran.tool.upgrade.job.JobSpec;
+import dev.catamaran.tool.upgrade.job.Mark;
+import dev.catamaran.tool.upgrade.job.SharedProgress;
+import dev.catamaran.tool.upgrade.observer.Observer;
+import dev.catamaran.tool.upgrade.plan.Held;
 import dev.catamaran.tool.upgrade.plan.Step;
-import dev.catamaran.tool.upgrade.restart.Holds;
+import dev.catamaran.tool.upgrade.port.PlatformInspector;
+import dev.catamaran.tool.upgrade.port.StepFailedException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,7 +25,7 @@ import java.util.Set;
  *     it
  * @param holds the journal's entries for what that job may hold
  */
-public record InheritedJob(Optional<JobProgress> job, List<String> holds) {
+public record InheritedJob(Optional<JobProgress> job, List<Held> holds) {
 
     /** Reads the servers and the platform, and changes neither. */
     public static InheritedJob find(
@@ -40,14 +42,15 @@ public record InheritedJob(Optional<JobProgress> job, List<String> holds) {
                         .filter(
                                 progress ->
                                         hasTouchedServers(progress) && isOpen(progress, observer));
-        List<String> holds = new ArrayList<>();
-        own.ifPresent(unfinished -> holds.addAll(unfinished.progress().paused()));
+        List<Held> holds = new ArrayList<>();
+        own.ifPresent(unfinished -> holds.addAll(unfinished.progress().holds()));
+        job.ifPresent(shared -> holds.addAll(shared.holds()));
         for (UpgradeLock lock : observer.locks()) {
             if (!lock.isOf(ownId)) {
                 holds.addAll(Holds.OF_DRIVER.adopt(observer, platform, lock, accepted));
             }
         }
-        return new InheritedJob(job, holds.stream().distinct().sorted().toList());
+        return new InheritedJob(job, holds.stream().distinct().toList());
     }
 
     private static Optional<SharedProgress> readShared(
@@ -59,7 +62,7 @@ public record InheritedJob(Optional<JobProgress> job, List<String> holds) {
         try {
             return json.isEmpty()
                     ? Optional.empty()
-                    : Optional.of(SharedProgress.parse(json.get()));
+                    : Optional.of(SharedProgress.parse(json.get(), observer.addresses().size()));
         } catch (IOException e) {
             observer.warn("the other job's progress cannot be used: " + e.getMessage());
             return Optional.empty();
@@ -69,20 +72,20 @@ public record InheritedJob(Optional<JobProgress> job, List<String> holds) {
     /** Until then a new job is the better choice, because it runs the check and the trial again. */
     private static boolean hasTouchedServers(JobProgress progress) {
         return progress.rollback()
-                || progress.secures()
+                || progress.spec().purpose() == JobSpec.Purpose.SECURE
                 || progress.has(Mark.NODE)
                 || progress.steps().stream()
                         .limit(progress.done().size() + 1L)
                         .anyMatch(step -> step.kind() == Step.Kind.COMPANION)
                 || !progress.steps().stream()
                         .limit(progress.done().size())
-                        .allMatch(Step::onlyPrepares);
+                        .allMatch(one -> one.has(Step.Property.PREPARES));
     }
 
     /** A cluster without the lock was installed anew. A single server's rollback takes no lock. */
     private static boolean isOpen(JobProgress progress, Observer observer) {
         return progress.current().isPresent()
                 && (!observer.isSurelyUnlocked()
-                        || (progress.rollback() && observer.file().way().hasOutage()));
+                        || (progress.rollback() && observer.file().replacement().hasOutage()));
     }
 }

@@ -15,6 +15,11 @@ public sealed interface Deployment permits Hosts, EngineDeployment, Kubernetes {
     /** The same with another archive or image as its target. */
     Deployment withTarget(String target);
 
+    /** Whether a second job finds the servers where the file describes them. */
+    default boolean takesSeveralJobs() {
+        return true;
+    }
+
     /** The archive or image of its target. */
     String target();
 

@@ -94,6 +94,11 @@ public record Hosts(
     }
 
     @Override
+    public boolean takesSeveralJobs() {
+        return inPlace;
+    }
+
+    @Override
     public String target() {
         return nacos2Archive;
     }

@@ -1,11 +1,13 @@
 package dev.catamaran.tool.upgrade.file;
 
+import dev.catamaran.tool.release.Strategy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The operator's description of one upgrade.
@@ -14,13 +16,13 @@ import java.util.regex.Pattern;
  * @param commands for each name, the argument lists that are run one after the other
  * @param undoesHarm whether a harmful step is taken back without being asked
  * @param deployment empty for the platform {@code commands}, the only one with more than hooks
- * @param via for the rolling way, the archives or images of the releases before the target
+ * @param via the archives or images that the route passes before the target, if it needs them
  * @param packetFilter whether the driver may keep clients away from a server by a packet filter
  * @param delayWrites whether that filter may delay HTTP naming writes while a server leaves or
  *     returns
- * @param then the archive or image of a Nacos 3.x to which a second job rolls on
+ * @param then the targets of the further jobs
  * @param rateLimit the most calls per second to one server
- * @param plugins for the target, and {@code thenPlugins} for that of the second job
+ * @param plugins the first target, with its plugins
  */
 public record UpgradeFile(
         List<Node> nodes,
@@ -31,14 +33,13 @@ public record UpgradeFile(
         Map<CommandName, List<List<String>>> commands,
         boolean undoesHarm,
         Optional<Deployment> deployment,
-        Way way,
+        Strategy strategy,
         List<String> via,
         boolean packetFilter,
         boolean delayWrites,
-        Optional<String> then,
+        List<TargetPlugins> then,
         int rateLimit,
-        TargetPlugins plugins,
-        TargetPlugins thenPlugins) {
+        TargetPlugins plugins) {
     public static final int DEFAULT_RATE_LIMIT = 500;
 
     /** {@code ${name}} is left alone, because a shell on the node may be meant to expand it. */
@@ -94,24 +95,27 @@ public record UpgradeFile(
                 commands,
                 false,
                 Optional.empty(),
-                Way.STAGED,
+                Strategy.STAGED,
                 List.of(),
                 false,
                 false,
-                Optional.empty(),
+                List.of(),
                 DEFAULT_RATE_LIMIT,
-                TargetPlugins.NONE,
                 TargetPlugins.NONE);
+    }
+
+    public Replacement replacement() {
+        return new Replacement(nodes.size(), strategy.hasOutage(), strategy.hasMembers());
     }
 
     /** Whether the servers serve configuration, which the driver then probes too. */
     public boolean hasConfigs() {
-        return companion.isPresent() || way != Way.STAGED;
+        return companion.isPresent() || !hasMembers();
     }
 
     /** Whether Catamaran members stand in between two releases. */
     public boolean hasMembers() {
-        return way == Way.STAGED;
+        return strategy.hasMembers();
     }
 
     /** Whether the platform has this command. */
@@ -171,33 +175,34 @@ public record UpgradeFile(
 
     /** The file for a restart, which stops one server at a time also after an offline upgrade. */
     public UpgradeFile forRestart() {
-        return way == Way.OFFLINE ? rolling(deployment, plugins) : this;
+        return strategy == Strategy.OFFLINE
+                ? forJob(Strategy.ROLLING, plugins, List.of(), List.of())
+                : this;
     }
 
-    /** The file of the second job, if there is one. */
-    public Optional<UpgradeFile> onward() {
-        return then.map(
-                target ->
-                        rolling(deployment.map(one -> one.withPlugins(thenPlugins)), thenPlugins));
+    /** The targets of all jobs that the file asks for. */
+    public List<TargetPlugins> targets() {
+        return Stream.concat(Stream.of(plugins), then.stream()).toList();
     }
 
-    private UpgradeFile rolling(Optional<Deployment> next, TargetPlugins nextPlugins) {
+    /** The file of one job of the route, which further ones may follow. */
+    public UpgradeFile forJob(
+            Strategy own, TargetPlugins target, List<String> passed, List<TargetPlugins> later) {
         return new UpgradeFile(
                 nodes,
-                Optional.empty(),
+                companion.filter(any -> own.hasMembers()),
                 contextPath,
                 times,
                 allowedMissing,
                 commands,
                 undoesHarm,
-                next,
-                Way.ROLLING,
-                List.of(),
+                deployment.map(one -> one.withPlugins(target)),
+                own,
+                passed,
                 packetFilter,
                 delayWrites,
-                Optional.empty(),
+                later,
                 rateLimit,
-                nextPlugins,
-                TargetPlugins.NONE);
+                target);
     }
 }

@@ -2,6 +2,7 @@ package dev.catamaran.tool.upgrade.file;
 
 import dev.catamaran.registry.settings.SavedText;
 import dev.catamaran.tool.model.Member;
+import dev.catamaran.tool.release.Strategy;
 import dev.catamaran.tool.upgrade.file.UpgradeFile.AllowedMissing;
 import dev.catamaran.tool.upgrade.file.UpgradeFile.Times;
 import java.io.IOException;
@@ -58,8 +59,8 @@ public final class UpgradeFileReader {
                     "docker",
                     "kubernetes");
 
-    private static final Map<String, Way> WAY_OF_KEY =
-            new TreeMap<>(Map.of("companion", Way.STAGED, "via", Way.ROLLING));
+    private static final Map<String, Strategy> WAY_OF_KEY =
+            new TreeMap<>(Map.of("companion", Strategy.STAGED, "via", Strategy.ROLLING));
 
     private static final List<String> DERIVED = List.of("ip", "port", "companion");
     private static final Pattern NEAR_PLACEHOLDER = Pattern.compile("(?<!\\$)\\{ *([\\w-]+) *}");
@@ -88,9 +89,10 @@ public final class UpgradeFileReader {
         YamlValue root = YamlValue.parse(name, text);
         Map<String, YamlValue> keys = root.map(KEYS);
         YamlValue listed = root.required("nodes", "List the cluster's servers.");
-        Way way = way(keys);
+        Strategy way = way(keys);
         List<Node> nodes = nodes(listed, way);
-        Optional<Node> companion = way == Way.STAGED ? companion(root, nodes) : Optional.empty();
+        Optional<Node> companion =
+                way == Strategy.STAGED ? companion(root, nodes) : Optional.empty();
         Optional<Deployment> deployment = deployment(root, keys, listed, nodes);
         if (deployment.orElse(null) instanceof Hosts hosts
                 && companion.isPresent()
@@ -99,7 +101,7 @@ public final class UpgradeFileReader {
             throw root.required("companion").wrong(why);
         }
         Map<CommandName, List<List<String>>> commands = new EnumMap<>(CommandName.class);
-        if (deployment.isEmpty() && way != Way.STAGED) {
+        if (deployment.isEmpty() && way != Strategy.STAGED) {
             throw root.required("way")
                     .wrong(
                             "your own commands serve only the staged upgrade. Write the file with"
@@ -115,7 +117,7 @@ public final class UpgradeFileReader {
         if (hooks != null) {
             commands.putAll(commands(hooks, CommandName::isHook, nodes, companion));
         }
-        Optional<String> then = then(keys.get("then"), way, deployment);
+
         TargetPlugins plugins =
                 TargetPlugins.read(deployment.map(Deployment::target), keys.get("plugins"));
         return new UpgradeFile(
@@ -132,10 +134,9 @@ public final class UpgradeFileReader {
                 !keys.containsKey("packet-filter")
                         || filterSwitch(keys.get("packet-filter"), deployment),
                 filterSwitch(keys.get("delay-writes"), deployment),
-                then,
+                then(keys, deployment),
                 rateLimit(keys.get("rate-limit")),
-                plugins,
-                TargetPlugins.read(then, keys.get("then-plugins")));
+                plugins);
     }
 
     /** Below 100, the watcher could not read its sample in time, and would report harm. */
@@ -146,24 +147,38 @@ public final class UpgradeFileReader {
                         value.text("[1-9]\\d{2,4}", "the calls per second, from 100 to 99999"));
     }
 
-    private static Optional<String> then(
-            @Nullable YamlValue value, Way way, Optional<Deployment> deployment)
+    /** Reads one release or a list, whose first entry takes {@code then-plugins}. */
+    private static List<TargetPlugins> then(
+            Map<String, YamlValue> keys, Optional<Deployment> deployment)
             throws InvalidFileException {
+        YamlValue value = keys.get("then");
+        YamlValue firstPlugins = keys.get("then-plugins");
         if (value == null) {
-            return Optional.empty();
+            TargetPlugins.read(Optional.empty(), firstPlugins);
+            return List.of();
         }
-        if (way.hasOutage()) {
-            throw value.wrong(
-                    (way == Way.SINGLE ? "a single server" : "an offline upgrade")
-                            + " goes straight to Nacos 3.x. Name that as the target, without"
-                            + " then.");
-        }
-        if (deployment.filter(one -> !(one instanceof Hosts hosts) || hosts.inPlace()).isEmpty()) {
+        if (deployment.filter(Deployment::takesSeveralJobs).isEmpty()) {
             throw value.wrong(
                     "a second job needs containers, or hosts with layout: in-place. Leave out then,"
                             + " and write another file once this upgrade has ended.");
         }
-        return Optional.of(release(value, deployment));
+        List<TargetPlugins> targets = new ArrayList<>();
+        for (YamlValue item :
+                value.isList() ? value.list("a list of archives or images") : List.of(value)) {
+            YamlValue plugins =
+                    item.isMap() ? item.map(List.of("release", "plugins")).get("plugins") : null;
+            if (targets.isEmpty() && firstPlugins != null) {
+                if (plugins != null) {
+                    throw firstPlugins.wrong(
+                            "the first entry of then has its own plugins. Keep one of the two"
+                                    + " lists.");
+                }
+                plugins = firstPlugins;
+            }
+            String release = release(item.isMap() ? item.required("release") : item, deployment);
+            targets.add(TargetPlugins.read(Optional.of(release), plugins));
+        }
+        return List.copyOf(targets);
     }
 
     private static String release(YamlValue value, Optional<Deployment> deployment)
@@ -186,10 +201,10 @@ public final class UpgradeFileReader {
         return on;
     }
 
-    private static Way way(Map<String, YamlValue> keys) throws InvalidFileException {
+    private static Strategy way(Map<String, YamlValue> keys) throws InvalidFileException {
         String name = choice(keys.get("way"), "staged", "rolling", "single", "offline");
-        Way way = Way.valueOf(name.toUpperCase(Locale.ROOT));
-        for (Map.Entry<String, Way> owner : WAY_OF_KEY.entrySet()) {
+        Strategy way = Strategy.valueOf(name.toUpperCase(Locale.ROOT));
+        for (Map.Entry<String, Strategy> owner : WAY_OF_KEY.entrySet()) {
             YamlValue value = keys.get(owner.getKey());
             if (value != null && owner.getValue() != way) {
                 throw value.wrong(
@@ -250,17 +265,17 @@ public final class UpgradeFileReader {
         return text;
     }
 
-    private static List<Node> nodes(YamlValue list, Way way) throws InvalidFileException {
+    private static List<Node> nodes(YamlValue list, Strategy way) throws InvalidFileException {
         List<Node> nodes = new ArrayList<>();
         for (YamlValue item : list.list("a list of servers, such as: - address: 10.0.0.1:8848")) {
             nodes.add(node(item, nodes));
         }
-        if (way == Way.SINGLE && nodes.size() > 1) {
+        if (way == Strategy.SINGLE && nodes.size() > 1) {
             throw list.wrong(
                     "way: single takes one server. Write the file again with catamaran upgrade"
                             + " init.");
         }
-        if (way == Way.OFFLINE && nodes.size() < 2) {
+        if (way == Strategy.OFFLINE && nodes.size() < 2) {
             throw list.wrong("way: offline takes a cluster. For one server, write way: single.");
         }
         if (!way.hasOutage() && nodes.size() < MIN_NODES) {

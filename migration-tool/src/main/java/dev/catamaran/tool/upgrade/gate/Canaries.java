@@ -1,16 +1,17 @@
 package dev.catamaran.tool.upgrade.gate;
 
 import dev.catamaran.tool.model.UpgradeLock;
-import dev.catamaran.tool.upgrade.Canary;
-import dev.catamaran.tool.upgrade.ClusterClient;
-import dev.catamaran.tool.upgrade.Observer;
-import dev.catamaran.tool.upgrade.StepFailedException;
+import dev.catamaran.tool.upgrade.observer.Observer;
+import dev.catamaran.tool.upgrade.port.Canary;
+import dev.catamaran.tool.upgrade.port.ClusterClient;
+import dev.catamaran.tool.upgrade.port.StepFailedException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** The driver's own writes: canaries through every node, and the lock against a second driver. */
 public record Canaries(Observer observer, ClusterClient cluster, String jobId, String host) {
@@ -40,6 +41,15 @@ public record Canaries(Observer observer, ClusterClient cluster, String jobId, S
                     }
                     return unseen;
                 });
+    }
+
+    /** Records a hold's former value in this job's lock, or removes that. */
+    public void noteInLock(String hold, Optional<String> formerValue)
+            throws StepFailedException, InterruptedException {
+        Map<String, String> before = new TreeMap<>();
+        observer.locks().forEach(lock -> before.putAll(lock.before()));
+        before.compute(hold, (name, earlier) -> formerValue.orElse(null));
+        lock(before);
     }
 
     /**

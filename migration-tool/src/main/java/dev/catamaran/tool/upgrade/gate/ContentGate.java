@@ -3,20 +3,20 @@ package dev.catamaran.tool.upgrade.gate;
 import dev.catamaran.tool.live.nacos.ConfigClient;
 import dev.catamaran.tool.model.config.ConfigKey;
 import dev.catamaran.tool.model.config.ContentKey;
-import dev.catamaran.tool.release.NacosReleases;
-import dev.catamaran.tool.upgrade.Canary;
-import dev.catamaran.tool.upgrade.ContentClient;
-import dev.catamaran.tool.upgrade.JobProgress;
-import dev.catamaran.tool.upgrade.JobProgress.StepResult;
-import dev.catamaran.tool.upgrade.Mark;
-import dev.catamaran.tool.upgrade.Observer;
-import dev.catamaran.tool.upgrade.RunningJob;
-import dev.catamaran.tool.upgrade.Saved;
-import dev.catamaran.tool.upgrade.StepFailedException;
+import dev.catamaran.tool.release.Trait;
+import dev.catamaran.tool.upgrade.job.JobProgress;
+import dev.catamaran.tool.upgrade.job.JobProgress.StepResult;
+import dev.catamaran.tool.upgrade.job.Mark;
+import dev.catamaran.tool.upgrade.job.RunningJob;
+import dev.catamaran.tool.upgrade.job.Saved;
+import dev.catamaran.tool.upgrade.observer.Observer;
 import dev.catamaran.tool.upgrade.plan.Baseline;
 import dev.catamaran.tool.upgrade.plan.Content;
 import dev.catamaran.tool.upgrade.plan.Software;
 import dev.catamaran.tool.upgrade.plan.Step;
+import dev.catamaran.tool.upgrade.port.Canary;
+import dev.catamaran.tool.upgrade.port.ContentClient;
+import dev.catamaran.tool.upgrade.port.StepFailedException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -49,7 +49,7 @@ public record ContentGate(Observer observer, RunningJob job, Step step, Set<Stri
 
     /** Whether the step involves Nacos 3.x, which merges the namespaces "" and "public". */
     private boolean mergesPublic() {
-        return !step.to().isEmpty() && NacosReleases.isNacos3(NacosReleases.version(step.to()));
+        return !step.to().isEmpty() && Trait.NACOS_3.test(step.to());
     }
 
     /** Returns what the step's summary should add. */
@@ -58,7 +58,8 @@ public record ContentGate(Observer observer, RunningJob job, Step step, Set<Stri
                 step.kind() == Step.Kind.PREFLIGHT
                         ? Optional.empty()
                         : job.store().read(Saved.CONTENT);
-        if (!observer.file().hasConfigs() || (saved.isPresent() && !step.endangersContent())) {
+        if (!observer.file().hasConfigs()
+                || (saved.isPresent() && !step.has(Step.Property.ENDANGERS_CONTENT))) {
             return "";
         }
         String node = job.mark(Mark.NODE).orElse(observer.addresses().get(0));
@@ -80,7 +81,9 @@ public record ContentGate(Observer observer, RunningJob job, Step step, Set<Stri
         List<String> unreadable = tryToRead(node, () -> result.add(reading.get()));
         if (result.isEmpty()) {
             if (onlyReports) {
-                if (job.progress().remaining().stream().skip(1).noneMatch(Step::endangersContent)) {
+                if (job.progress().remaining().stream()
+                        .skip(1)
+                        .noneMatch(one -> one.has(Step.Property.ENDANGERS_CONTENT))) {
                     recordDifferences(
                             node,
                             List.of("the content could not be compared: " + unreadable.get(0)));

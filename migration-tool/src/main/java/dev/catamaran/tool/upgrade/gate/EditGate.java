@@ -2,15 +2,14 @@ package dev.catamaran.tool.upgrade.gate;
 
 import dev.catamaran.registry.records.InstanceKey;
 import dev.catamaran.registry.records.InstanceRecord;
-import dev.catamaran.tool.upgrade.Observer;
-import dev.catamaran.tool.upgrade.RunningJob;
-import dev.catamaran.tool.upgrade.Saved;
-import dev.catamaran.tool.upgrade.StepFailedException;
-import dev.catamaran.tool.upgrade.file.Way;
+import dev.catamaran.tool.upgrade.job.RunningJob;
+import dev.catamaran.tool.upgrade.job.Saved;
+import dev.catamaran.tool.upgrade.observer.Observer;
 import dev.catamaran.tool.upgrade.plan.Baseline;
 import dev.catamaran.tool.upgrade.plan.Edits;
 import dev.catamaran.tool.upgrade.plan.Inventory;
 import dev.catamaran.tool.upgrade.plan.RecordChanges;
+import dev.catamaran.tool.upgrade.port.StepFailedException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
@@ -29,7 +28,7 @@ public record EditGate(Observer observer, RunningJob job, Set<String> accepted) 
      * Nacos 2.x also drops edits by itself, so a roll compares each reading with the one before.
      */
     boolean areTracked() {
-        return observer.file().way() == Way.ROLLING && !job.progress().rollback();
+        return observer.file().replacement().mixesReleases() && !job.progress().rollback();
     }
 
     /** Compares and saves the edits in a step that takes no baseline. */

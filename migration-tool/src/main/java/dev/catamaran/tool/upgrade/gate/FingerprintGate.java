@@ -1,13 +1,13 @@
 package dev.catamaran.tool.upgrade.gate;
 
 import dev.catamaran.judgement.MemberVersion;
-import dev.catamaran.tool.release.NacosReleases;
-import dev.catamaran.tool.upgrade.Mark;
-import dev.catamaran.tool.upgrade.Observer;
-import dev.catamaran.tool.upgrade.RunningJob;
-import dev.catamaran.tool.upgrade.Saved;
-import dev.catamaran.tool.upgrade.StepFailedException;
+import dev.catamaran.tool.release.Trait;
+import dev.catamaran.tool.upgrade.job.Mark;
+import dev.catamaran.tool.upgrade.job.RunningJob;
+import dev.catamaran.tool.upgrade.job.Saved;
+import dev.catamaran.tool.upgrade.observer.Observer;
 import dev.catamaran.tool.upgrade.plan.Fingerprint;
+import dev.catamaran.tool.upgrade.port.StepFailedException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -50,7 +50,7 @@ public record FingerprintGate(Observer observer, RunningJob job, Set<String> acc
             return;
         }
         Set<String> ignored = new HashSet<>(accepted);
-        if (!job.progress().pausedSwitches().isEmpty()) {
+        if (job.progress().pausesChecks()) {
             ignored.add(Fingerprint.HEALTH_CHECKS);
         }
         // clients are affected meanwhile, so this does not wait as long as the other checks
@@ -83,7 +83,7 @@ public record FingerprintGate(Observer observer, RunningJob job, Set<String> acc
         if (job.mark(Mark.NODE).equals(Optional.of(address))
                 && job.mark(Mark.FROM)
                         .flatMap(MemberVersion::parse)
-                        .filter(NacosReleases::ignoresStoredSwitches)
+                        .filter(Trait.IGNORES_STORED_SWITCHES)
                         .isPresent()) {
             for (Map.Entry<String, String> one : inForce.entrySet()) {
                 observer.say("storing the switch " + one + ", which was in force before");

@@ -1,17 +1,17 @@
 package dev.catamaran.tool.upgrade.gate;
 
-import dev.catamaran.tool.upgrade.Mark;
-import dev.catamaran.tool.upgrade.Observer;
-import dev.catamaran.tool.upgrade.RunningJob;
-import dev.catamaran.tool.upgrade.Saved;
-import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.file.UpgradeFile.AllowedMissing;
+import dev.catamaran.tool.upgrade.job.Mark;
+import dev.catamaran.tool.upgrade.job.RunningJob;
+import dev.catamaran.tool.upgrade.job.Saved;
+import dev.catamaran.tool.upgrade.observer.Observer;
 import dev.catamaran.tool.upgrade.plan.Baseline;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
 import dev.catamaran.tool.upgrade.plan.Departures;
 import dev.catamaran.tool.upgrade.plan.Inventory;
 import dev.catamaran.tool.upgrade.plan.Software;
 import dev.catamaran.tool.upgrade.plan.Step;
+import dev.catamaran.tool.upgrade.port.StepFailedException;
 import dev.catamaran.tool.upgrade.watch.Event;
 import java.io.IOException;
 import java.time.Duration;
@@ -76,8 +76,8 @@ public final class Gate {
 
     /** Why the cluster is not ready for this step, or after it. */
     public List<String> unready(Step step, ClusterState cluster) {
-        List<String> problems = new ArrayList<>(cluster.unready(step.allowed()));
-        if (step.needsCompanion()) {
+        List<String> problems = new ArrayList<>(cluster.unready(step.kind().allowed()));
+        if (step.has(Step.Property.NEEDS_COMPANION)) {
             observer.file()
                     .companion()
                     .flatMap(companion -> observer.cluster().companionProblem(companion.address()))
@@ -176,11 +176,16 @@ public final class Gate {
     public String passLight(Step step)
             throws IOException, StepFailedException, InterruptedException {
         awaitReady(step);
-        boolean isLast = job.progress().remaining().stream().skip(1).noneMatch(Step::onlyPrepares);
-        if (isLast || step.kind() == Step.Kind.PREFLIGHT || step.endangersContent()) {
+        boolean isLast =
+                job.progress().remaining().stream()
+                        .skip(1)
+                        .noneMatch(one -> one.has(Step.Property.PREPARES));
+        if (isLast
+                || step.kind() == Step.Kind.PREFLIGHT
+                || step.has(Step.Property.ENDANGERS_CONTENT)) {
             canaries.check();
         }
-        if (isLast || step.endangersContent()) {
+        if (isLast || step.has(Step.Property.ENDANGERS_CONTENT)) {
             fingerprint().require(observer.nowMs());
         }
         String content = content(step).pass();
@@ -229,7 +234,9 @@ public final class Gate {
             job.store().save(Saved.BASELINE, before.without(departures.missing()));
         }
         return summary(departures)
-                + (step.endangersEdits() || edits().areTracked() ? edits().require(last) : "")
+                + (step.has(Step.Property.ENDANGERS_EDITS) || edits().areTracked()
+                        ? edits().require(last)
+                        : "")
                 + content(step).pass();
     }
 

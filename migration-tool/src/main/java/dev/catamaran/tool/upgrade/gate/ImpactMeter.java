@@ -1,8 +1,8 @@
 package dev.catamaran.tool.upgrade.gate;
 
-import dev.catamaran.tool.upgrade.Canary;
-import dev.catamaran.tool.upgrade.Observer;
+import dev.catamaran.tool.upgrade.observer.Observer;
 import dev.catamaran.tool.upgrade.plan.Baseline;
+import dev.catamaran.tool.upgrade.port.Canary;
 import dev.catamaran.tool.upgrade.watch.Absences;
 import dev.catamaran.tool.upgrade.watch.Event;
 import dev.catamaran.tool.upgrade.watch.Expectation;

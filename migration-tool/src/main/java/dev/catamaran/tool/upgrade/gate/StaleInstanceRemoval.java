@@ -1,6 +1,6 @@
 package dev.catamaran.tool.upgrade.gate;
 
-import dev.catamaran.tool.upgrade.RestartClient;
+import dev.catamaran.tool.upgrade.port.RestartClient;
 import dev.catamaran.tool.upgrade.watch.Event;
 import dev.catamaran.tool.upgrade.watch.Reading;
 import dev.catamaran.tool.upgrade.watch.Returns;

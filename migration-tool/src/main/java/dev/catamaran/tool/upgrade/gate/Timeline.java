@@ -1,7 +1,7 @@
 package dev.catamaran.tool.upgrade.gate;
 
-import dev.catamaran.tool.upgrade.JobStore;
-import dev.catamaran.tool.upgrade.Observer;
+import dev.catamaran.tool.upgrade.job.JobStore;
+import dev.catamaran.tool.upgrade.observer.Observer;
 import dev.catamaran.tool.upgrade.watch.Event;
 import java.io.IOException;
 

@@ -1,11 +1,11 @@
 package dev.catamaran.tool.upgrade.gate;
 
-import dev.catamaran.tool.upgrade.Canary;
-import dev.catamaran.tool.upgrade.ClientBarrier;
-import dev.catamaran.tool.upgrade.ClusterClient;
-import dev.catamaran.tool.upgrade.Observer;
-import dev.catamaran.tool.upgrade.StepFailedException;
+import dev.catamaran.tool.upgrade.barrier.ClientBarrier;
+import dev.catamaran.tool.upgrade.observer.Observer;
 import dev.catamaran.tool.upgrade.plan.Step;
+import dev.catamaran.tool.upgrade.port.Canary;
+import dev.catamaran.tool.upgrade.port.ClusterClient;
+import dev.catamaran.tool.upgrade.port.StepFailedException;
 import dev.catamaran.tool.upgrade.watch.Event;
 import dev.catamaran.tool.upgrade.watch.Expectation;
 import dev.catamaran.tool.upgrade.watch.Liveness;
@@ -160,7 +160,7 @@ public final class Watcher {
             judge(take(reading, closed, during), reading, during);
             staleInstances.after(
                     reading.without(closed),
-                    !replaced.isEmpty() && !observer.file().way().hasOutage());
+                    !replaced.isEmpty() && !observer.file().replacement().hasOutage());
             listener.accept(reading);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -172,15 +172,18 @@ public final class Watcher {
     }
 
     private synchronized boolean maySkipReading() {
-        return step.onlyPrepares()
-                && !step.disturbsWrites()
+        return step.has(Step.Property.PREPARES)
+                && !step.has(Step.Property.DISTURBS_WRITES)
                 && verdict.episodes().isEmpty()
                 && observer.nowMs() - verdict.atMs() < RARE_INTERVAL_MS;
     }
 
     private List<Canary> canaries() {
         return Canary.ofWatcher(observer.file()).stream()
-                .filter(canary -> step.disturbsWrites() || canary.kind() == Canary.Kind.EPHEMERAL)
+                .filter(
+                        canary ->
+                                step.has(Step.Property.DISTURBS_WRITES)
+                                        || canary.kind() == Canary.Kind.EPHEMERAL)
                 .toList();
     }
 

@@ -69,7 +69,7 @@ public record DataCopy(
                                         new Refusal(
                                                 release
                                                         + " is no Nacos version. Name one such as"
-                                                        + " 2.5.2."));
+                                                        + " 2.5.5."));
         Path kept = kept(data, release);
         if (!Files.isDirectory(kept)) {
             moveAside(data, kept);

@@ -4,7 +4,6 @@ import dev.catamaran.tool.companion.AuthSecretSeed;
 import dev.catamaran.tool.live.Parallel;
 import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.upgrade.file.Hosts;
-import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.live.SchemaAnswer;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
@@ -33,7 +32,7 @@ import tools.jackson.databind.json.JsonMapper;
  * Checks every host, and copies Catamaran and Nacos 2.x there, since the checks of settings,
  * database and ports run on the node. A host that fails is left out of the later checks.
  *
- * @param via the archives of the releases that a roll passes
+ * @param later the releases of the route's later jobs, as far as they can be read
  * @param javaArchives the Javas that the operator has named for the hosts
  * @param hasLogin whether the operator gave an admin's login
  * @param accepted the settings whose loss the operator accepts
@@ -42,7 +41,7 @@ record HostsCheck(
         List<RemoteHost> nodes,
         Path archive,
         PluginJars plugins,
-        List<Path> via,
+        List<String> later,
         List<Path> javaArchives,
         boolean hasLogin,
         Set<String> accepted,
@@ -50,26 +49,13 @@ record HostsCheck(
 
     CheckResult run(ClusterState cluster, int instances) throws IOException, InterruptedException {
         List<Finding> findings = new ArrayList<>();
-        boolean staged = nodes.get(0).file().way() == Way.STAGED;
-        Map<String, Path> hops = new LinkedHashMap<>();
-        for (Path hop : via) {
-            Nacos2Archive.release(hop, false, findings)
-                    .ifPresent(release -> hops.put(release, hop));
-        }
+        boolean staged = nodes.get(0).file().hasMembers();
         Optional<String> target = Nacos2Archive.release(archive, staged, findings);
-        target.ifPresent(hops::remove);
-        List<String> releases =
-                findings.isEmpty()
-                        ? Stream.concat(hops.keySet().stream(), target.stream()).toList()
-                        : List.of();
-        Map<String, SoftwareArchive> passed = new LinkedHashMap<>();
-        for (Map.Entry<String, Path> hop : hops.entrySet()) {
-            passed.put(hop.getKey(), Nacos2Archive.open(hop.getValue()));
-        }
+        List<String> releases = target.stream().toList();
         List<JavaRuntime> javas = JavaRuntime.available(javaArchives, findings);
         Optional<Programs> programs =
                 findings.isEmpty()
-                        ? Optional.of(new Programs(Nacos2Archive.open(archive), passed, javas))
+                        ? Optional.of(new Programs(Nacos2Archive.open(archive), javas))
                         : Optional.empty();
         Map<RemoteHost, Facts> reached = new LinkedHashMap<>();
         Map<String, NodeSettings> settings = new LinkedHashMap<>();
@@ -98,7 +84,7 @@ record HostsCheck(
         log.accept("  checking the ports between the nodes");
         findings.addAll(PortsCheck.run(reached, cluster));
         boolean toNacos3 = target.filter(cluster::awaitsFirstNacos3).isPresent();
-        if (toNacos3) {
+        if (toNacos3 || later.stream().anyMatch(cluster::awaitsFirstNacos3)) {
             reached.forEach(
                     (node, facts) ->
                             HostFindings.ofConsole(node.host(), facts).ifPresent(findings::add));
@@ -127,8 +113,7 @@ record HostsCheck(
     }
 
     /** What the hosts get, besides Catamaran and the plugins. */
-    private record Programs(
-            SoftwareArchive target, Map<String, SoftwareArchive> hops, List<JavaRuntime> javas) {}
+    private record Programs(SoftwareArchive target, List<JavaRuntime> javas) {}
 
     /** What one host has shown. It has no settings if the check ended before they were read. */
     private record NodeResult(
@@ -158,7 +143,7 @@ record HostsCheck(
             facts = Facts.parse(output.out());
             NodeState state = cluster.node(address);
             boolean runsOldRelease =
-                    node.file().way() == Way.STAGED
+                    node.file().hasMembers()
                             ? state.runs(Software.NACOS_1)
                             : state.release().isPresent()
                                     && !releases.isEmpty()
@@ -172,12 +157,7 @@ record HostsCheck(
             }
             if (findings.isEmpty() && programs.isPresent()) {
                 node.install(facts, programs.get().target(), plugins, log);
-                Map<String, SoftwareArchive> hops = programs.get().hops();
-                for (Map.Entry<String, SoftwareArchive> hop : hops.entrySet()) {
-                    node.installHop(facts, hop.getKey(), hop.getValue(), log);
-                }
-                String passed = String.join(" ", hops.keySet());
-                Output report = node.ask("settings-via", passed, "--salt", salt, "--json");
+                Output report = node.ask("settings", "--salt", salt, "--json");
                 settings = Optional.of(answer(report, NodeSettings.class));
                 findings.addAll(HostFindings.ofOtherStarters(node.host(), facts, accepted));
                 findings.addAll(HostFindings.ofSuccessor(node.host(), facts, accepted));
@@ -191,7 +171,7 @@ record HostsCheck(
                     HostFindings.ofStore(node.host(), facts, derby).ifPresent(findings::add);
                 }
                 if (!derby && settings.get().extensions().database().isEmpty()) {
-                    database = checkDatabase(node, facts, releases.get(releases.size() - 1));
+                    database = checkDatabase(node, releases.get(0));
                 }
             }
         } catch (IOException e) {
@@ -218,15 +198,11 @@ record HostsCheck(
     }
 
     /** One node at a time, since all try their rights in the same database. */
-    private synchronized CheckResult checkDatabase(RemoteHost node, Facts facts, String target)
+    private synchronized CheckResult checkDatabase(RemoteHost node, String target)
             throws IOException, InterruptedException {
-        // a Catamaran that is in use was not replaced, and may predate the option
-        boolean inUse = facts.is("runs-catamaran") || facts.is("runs-catamaran-companion");
+
         String to = "--to=" + NacosReleases.schemaVersion(NacosReleases.version(target));
-        Output answer =
-                inUse
-                        ? node.ask("schema", "check", "--json", to)
-                        : node.ask("schema", "check", "--json", to, "--digests");
+        Output answer = node.ask("schema", "check", "--json", to, "--digests");
         return SchemaAnswer.of(node.host().address(), answer);
     }
 

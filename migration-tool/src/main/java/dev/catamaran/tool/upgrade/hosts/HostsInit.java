@@ -6,20 +6,24 @@ import static java.util.Objects.requireNonNull;
 import dev.catamaran.registry.settings.SavedText;
 import dev.catamaran.tool.live.HostNames;
 import dev.catamaran.tool.model.Member;
+import dev.catamaran.tool.release.NacosReleases;
+import dev.catamaran.tool.release.Strategy;
+import dev.catamaran.tool.upgrade.file.CommonKeys;
 import dev.catamaran.tool.upgrade.file.Example;
 import dev.catamaran.tool.upgrade.file.Hosts;
-import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import dev.catamaran.tool.upgrade.process.CommandProcess;
 import dev.catamaran.tool.upgrade.process.CommandProcess.Output;
 import dev.catamaran.tool.upgrade.process.LoginException;
 import dev.catamaran.tool.upgrade.process.Resources;
 import dev.catamaran.tool.upgrade.process.Ssh;
+import dev.catamaran.tool.upgrade.route.NewRoute;
 import dev.catamaran.tool.upgrade.traffic.AccessLogScript;
 import dev.catamaran.tool.upgrade.traffic.DelayWrites;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,14 +35,9 @@ import java.util.stream.IntStream;
  * Looks at each server's host, and writes the upgrade file. It changes nothing there.
  *
  * @param login the user for ssh; empty if the servers run on this machine
- * @param via the archives of the releases that a roll passes
  */
 public record HostsInit(
-        String login,
-        Optional<Path> sshConfig,
-        Path nacos2Archive,
-        List<Path> via,
-        List<Path> javaArchives) {
+        String login, Optional<Path> sshConfig, NewRoute route, List<Path> javaArchives) {
 
     private static final Duration LIMIT = Duration.ofMinutes(1);
 
@@ -46,10 +45,29 @@ public record HostsInit(
     private static final int NEWEST_JAVA = 40;
 
     /** The file's text, which counts only if no finding is added. */
-    public String text(Way way, List<Member> members, String contextPath, List<Finding> findings)
+    public String text(
+            Strategy strategy,
+            String running,
+            List<Member> members,
+            String contextPath,
+            List<Finding> findings)
             throws IOException, InterruptedException {
-        Optional<String> target = Nacos2Archive.release(nacos2Archive, way == Way.STAGED, findings);
-        via.forEach(archive -> Nacos2Archive.release(archive, false, findings));
+        for (String archive : route.named()) {
+            Nacos2Archive.release(Path.of(archive), false, findings);
+        }
+        route.plan(
+                strategy,
+                running,
+                archive ->
+                        Nacos2Archive.release(Path.of(archive), false, new ArrayList<>())
+                                .map(NacosReleases::version),
+                findings);
+        Path nacos2Archive = Path.of(route.target());
+        Optional<String> target =
+                Nacos2Archive.release(
+                        nacos2Archive,
+                        strategy.hasMembers(),
+                        findings.isEmpty() ? findings : new ArrayList<>());
         JavaRuntime.available(javaArchives, findings);
         StringBuilder nodes = new StringBuilder();
         Map<String, HostAction> accessLogs = new LinkedHashMap<>();
@@ -91,7 +109,7 @@ public record HostsInit(
                                     .formatted(
                                             address, SavedText.visible(obstacle), Hosts.SEPARATE);
                 }
-                String release = way == Way.STAGED ? "2" : target.orElse("");
+                String release = strategy.hasMembers() ? "2" : target.orElse("");
                 nodes.append(node(address, destination, facts, release, nacos2Archive));
             }
         }
@@ -106,11 +124,10 @@ public record HostsInit(
                             .map(archive -> quoted(absolute(archive)))
                             .collect(Collectors.joining(", ", "\njava-archives: [", "]"));
         }
-        List<String> archives = via.stream().map(HostsInit::absolute).toList();
+
         return Resources.text("hosts/upgrade.yaml").formatted(local, layout, nodes)
-                + way.settings(Example.companion(members), contextPath, archives)
+                + CommonKeys.text(strategy, Example.companion(members), contextPath)
                 + DelayWrites.setting(
-                        way,
                         List.copyOf(accessLogs.keySet()),
                         node -> run(requireNonNull(accessLogs.get(node))).out());
     }

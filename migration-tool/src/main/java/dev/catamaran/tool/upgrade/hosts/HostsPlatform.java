@@ -6,8 +6,6 @@ import dev.catamaran.registry.settings.ProcessSettings;
 import dev.catamaran.tool.companion.SuccessorSettings;
 import dev.catamaran.tool.live.Credentials;
 import dev.catamaran.tool.live.HostNames;
-import dev.catamaran.tool.upgrade.StepFailedException;
-import dev.catamaran.tool.upgrade.TrafficControl;
 import dev.catamaran.tool.upgrade.callers.TrialNotes;
 import dev.catamaran.tool.upgrade.file.Hosts;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
@@ -25,6 +23,8 @@ import dev.catamaran.tool.upgrade.platform.PluginJars;
 import dev.catamaran.tool.upgrade.platform.Request;
 import dev.catamaran.tool.upgrade.platform.ServerControl;
 import dev.catamaran.tool.upgrade.platform.ServerRole;
+import dev.catamaran.tool.upgrade.port.StepFailedException;
+import dev.catamaran.tool.upgrade.port.TrafficControl;
 import dev.catamaran.tool.upgrade.process.CommandProcess;
 import dev.catamaran.tool.upgrade.process.CommandProcess.Input;
 import dev.catamaran.tool.upgrade.process.CommandProcess.Output;
@@ -226,7 +226,7 @@ public final class HostsPlatform implements ServerControl {
     public void checkNode(Request request)
             throws IOException, StepFailedException, InterruptedException {
         RemoteHost node = at(request.address());
-        if (file.way().hasOutage()) {
+        if (file.replacement().hasOutage()) {
             // a rollback has no check, and an earlier Catamaran may have made the upgrade
             node.installCatamaran(Facts.parse(node.ask("catamaran-stamp").out()), context.log());
         }
@@ -363,12 +363,21 @@ public final class HostsPlatform implements ServerControl {
             return CheckResult.of(badJars);
         }
         PluginJars plugins = new PluginJars(context.directory(), file.plugins());
-        List<Path> via = file.via().stream().map(context.directory()::resolve).toList();
+        List<String> later =
+                file.then().stream()
+                        .flatMap(
+                                one ->
+                                        Nacos2Archive.release(
+                                                context.directory().resolve(one.release()),
+                                                false,
+                                                new ArrayList<>())
+                                                .stream())
+                        .toList();
         return new HostsCheck(
                         nodes(),
                         archive(),
                         plugins,
-                        via,
+                        later,
                         hosts.javaArchives().stream().map(context.directory()::resolve).toList(),
                         context.hasLogin(),
                         accepted,

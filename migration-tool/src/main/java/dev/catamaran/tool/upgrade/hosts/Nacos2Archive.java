@@ -11,10 +11,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Checks the distribution to upgrade to, before it is copied anywhere. */
 final class Nacos2Archive {
+
+    /** Reading an archive takes seconds, and a run asks for its release several times. */
+    private static final Map<String, Optional<MemberVersion>> RELEASES = new ConcurrentHashMap<>();
 
     private Nacos2Archive() {}
 
@@ -26,7 +31,19 @@ final class Nacos2Archive {
     static Optional<String> release(Path archive, boolean staged, List<Finding> findings) {
         String fault;
         try {
-            Optional<MemberVersion> version = version(open(archive));
+            String key =
+                    Files.isRegularFile(archive)
+                            ? "%s %s %d"
+                                    .formatted(
+                                            archive.toAbsolutePath(),
+                                            Files.getLastModifiedTime(archive),
+                                            Files.size(archive))
+                            : "";
+            Optional<MemberVersion> version = RELEASES.get(key);
+            if (version == null || key.isEmpty()) {
+                version = version(open(archive));
+                RELEASES.put(key, version);
+            }
             if (version.filter(one -> !staged || UpgradePolicy.canFollowMember(one)).isPresent()) {
                 return version.map(MemberVersion::text);
             }
@@ -43,7 +60,7 @@ final class Nacos2Archive {
                         + " folder";
         if (staged) {
             remedy +=
-                    ". This cluster needs Nacos %s, and Nacos 3.x can follow that with --then"
+                    ". This cluster first needs Nacos %s, and later releases follow under then"
                             .formatted(UpgradePolicy.STAGED_TARGETS);
         }
         findings.add(new Finding("", "nacos2-archive", archive + " " + fault, remedy));

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import dev.catamaran.tool.model.Member;
-import dev.catamaran.tool.release.NacosReleases;
+import dev.catamaran.tool.release.Trait;
 import dev.catamaran.tool.upgrade.file.Node;
 import dev.catamaran.tool.upgrade.node.PortProbe;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
@@ -108,8 +108,7 @@ final class PortsCheck {
         String address = node.host().address();
         Member server = Member.parse(address).orElseThrow();
         List<Integer> needed = new ArrayList<>();
-        if (!facts.text("pid").isEmpty()
-                && !cluster.node(address).runsRelease(NacosReleases::servesGrpc)) {
+        if (!facts.text("pid").isEmpty() && !cluster.node(address).runsRelease(Trait.SERVES_GRPC)) {
             needed.addAll(List.of(server.port() + 1000, server.port() + 1001));
         }
         Member companion =

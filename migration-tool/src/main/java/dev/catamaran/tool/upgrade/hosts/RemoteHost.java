@@ -1,13 +1,12 @@
 package dev.catamaran.tool.upgrade.hosts;
 
-import dev.catamaran.tool.upgrade.Ticker;
 import dev.catamaran.tool.upgrade.file.Hosts;
 import dev.catamaran.tool.upgrade.file.Hosts.Host;
 import dev.catamaran.tool.upgrade.file.Node;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
-import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import dev.catamaran.tool.upgrade.platform.PluginJars;
+import dev.catamaran.tool.upgrade.port.Ticker;
 import dev.catamaran.tool.upgrade.process.CommandProcess.Input;
 import dev.catamaran.tool.upgrade.process.CommandProcess.Output;
 import dev.catamaran.tool.upgrade.process.ProgramRunner;
@@ -47,7 +46,7 @@ record RemoteHost(ProgramRunner programs, Ssh ssh, UpgradeFile file, Host host) 
         variables.put("nacos2", host.nacos2());
         variables.put("heap", Integer.toString(host.heapMb()));
         variables.put("mode", isStandalone() ? "standalone" : "cluster");
-        variables.put("offline", file.way() == Way.OFFLINE ? "yes" : "");
+        variables.put("offline", file.replacement().stopsCluster() ? "yes" : "");
         variables.put("layout", hosts.inPlace() ? Hosts.IN_PLACE : Hosts.SEPARATE);
         variables.put("suffix", sharesHost ? "-" + port : "");
         return HostAction.of(ssh, host.ssh(), variables, action);
@@ -154,17 +153,6 @@ record RemoteHost(ProgramRunner programs, Ssh ssh, UpgradeFile file, Host host) 
         String stamp = catamaran.stamp();
         if (!stamp.equals(facts.text("stamp-catamaran"))) {
             copy("catamaran", stamp, catamaran::writeTar, log, host.dir() + "/catamaran");
-        }
-    }
-
-    /** Copies a release that a roll passes, unless the node has it. */
-    void installHop(Facts facts, String release, SoftwareArchive archive, Consumer<String> log)
-            throws IOException, InterruptedException {
-        String stamp = archive.stamp();
-        if (!stamp.equals(facts.text("stamp-nacos-" + release))
-                && !facts.is("data-nacos-" + release)) {
-            String folder = host.dir() + "/nacos-" + release;
-            copy("nacos", stamp, archive::writeTar, log, folder);
         }
     }
 

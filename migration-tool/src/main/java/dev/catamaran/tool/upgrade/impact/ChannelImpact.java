@@ -6,7 +6,7 @@ import dev.catamaran.tool.live.nacos.replay.PushProbe;
 import dev.catamaran.tool.live.nacos.replay.ReadRequest;
 import dev.catamaran.tool.live.nacos.replay.ServiceSettingsProbe;
 import dev.catamaran.tool.release.GeneratedDifferences;
-import dev.catamaran.tool.release.NacosReleases;
+import dev.catamaran.tool.release.Trait;
 import dev.catamaran.tool.upgrade.callers.LoggedCall;
 import dev.catamaran.tool.upgrade.plan.Baseline;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
@@ -61,9 +61,7 @@ record ChannelImpact(GeneratedDifferences known, Usage usage) {
 
     /** SDKs also poll, so a lost push only delays them. */
     CheckResult pushes() {
-        boolean servesHttp =
-                usage.hasAdapter()
-                        || NacosReleases.is(known.to(), NacosReleases::servesHttpClients);
+        boolean servesHttp = usage.hasAdapter() || !Trait.LACKS_V1_API.test(known.to());
         List<Client> subscribers =
                 Stream.concat(
                                 usage.calls().stream()

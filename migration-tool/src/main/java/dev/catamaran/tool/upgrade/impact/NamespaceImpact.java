@@ -8,6 +8,7 @@ import dev.catamaran.tool.live.nacos.replay.PublicRoutes;
 import dev.catamaran.tool.model.config.ConfigKey;
 import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.release.ReleaseDifferences.Call;
+import dev.catamaran.tool.release.Trait;
 import dev.catamaran.tool.release.UpgradePolicy;
 import dev.catamaran.tool.upgrade.callers.LoggedCall;
 import dev.catamaran.tool.upgrade.plan.Baseline;
@@ -141,7 +142,7 @@ record NamespaceImpact(String from, String to, Usage usage) {
         }
         // 3.x merges both IDs; conflicts between them have a finding of their own
         return usage.md5(ConfigKey.PUBLIC, config)
-                .filter(any -> NacosReleases.is(release, NacosReleases::isNacos3))
+                .filter(any -> Trait.NACOS_3.test(release))
                 .or(() -> usage.md5("", config));
     }
 }

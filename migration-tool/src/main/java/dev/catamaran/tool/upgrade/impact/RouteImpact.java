@@ -7,6 +7,7 @@ import dev.catamaran.tool.companion.Plugins;
 import dev.catamaran.tool.live.nacos.replay.PublicRoutes;
 import dev.catamaran.tool.release.GeneratedDifferences;
 import dev.catamaran.tool.release.ReleaseDifferences;
+import dev.catamaran.tool.release.Trait;
 import dev.catamaran.tool.upgrade.callers.LoggedCall;
 import dev.catamaran.tool.upgrade.plan.Baseline;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
@@ -66,7 +67,7 @@ record RouteImpact(String from, String to, Usage usage, Set<String> named) {
     }
 
     private String sdkRemedy() {
-        return from.startsWith("1.")
+        return Trait.NACOS_1.test(from)
                 ? "upgrade only to 2.5 first, and then move these applications to an SDK of 2.x"
                 : "move these applications to an SDK of 2.x";
     }

@@ -1,7 +1,6 @@
 package dev.catamaran.tool.upgrade.kubernetes;
 
 import dev.catamaran.tool.live.Parallel;
-import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.container.ContainerShell;
 import dev.catamaran.tool.upgrade.file.Kubernetes;
 import dev.catamaran.tool.upgrade.kubernetes.PodTemplates.WithSecret;
@@ -9,6 +8,7 @@ import dev.catamaran.tool.upgrade.platform.DataChange;
 import dev.catamaran.tool.upgrade.platform.PlatformContext;
 import dev.catamaran.tool.upgrade.platform.Request;
 import dev.catamaran.tool.upgrade.platform.ServerRole;
+import dev.catamaran.tool.upgrade.port.StepFailedException;
 import dev.catamaran.tool.upgrade.process.CommandProcess;
 import dev.catamaran.tool.upgrade.process.CommandProcess.Input;
 import dev.catamaran.tool.upgrade.traffic.Bash;
@@ -69,7 +69,7 @@ record AllPods(PodSwap swap, PlatformContext context, int threads) {
                             .toList();
             if (!servers.isEmpty()) {
                 swap.set().prepare();
-                swap.pods().signalPeerFinders("STOP");
+                swap.pods().peerFinders().pause();
             }
             replaceWithIdlePods(swap.keepsData() ? Set.of() : copyData(request, server, servers));
         }

@@ -10,7 +10,6 @@ import dev.catamaran.tool.upgrade.process.Resources;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -67,7 +66,7 @@ record DriverJob(PodTemplates templates) {
      */
     List<JsonNode> rights(
             List<String> services,
-            Optional<String> then,
+            List<String> otherImages,
             boolean addsContainers,
             List<String> configMaps) {
         ObjectNames names = templates.names();
@@ -110,7 +109,7 @@ record DriverJob(PodTemplates templates) {
                                 names.trial(),
                                 names.saved()));
         secrets.add(names.settingsOf(templates.target().nacos2Image()));
-        then.map(names::settingsOf).ifPresent(secrets::add);
+        otherImages.stream().map(names::settingsOf).forEach(secrets::add);
         allow(rules, Kind.SECRET, "", "create patch delete", secrets);
         allow(rules, Kind.STATEFUL_SET, "", own, List.of(names.companion()));
         allow(rules, Kind.SERVICE, "", own, List.of(names.companion()));

@@ -2,9 +2,9 @@ package dev.catamaran.tool.upgrade.kubernetes;
 
 import dev.catamaran.tool.live.Parallel;
 import dev.catamaran.tool.model.Member;
-import dev.catamaran.tool.upgrade.Ticker;
 import dev.catamaran.tool.upgrade.file.Kubernetes;
 import dev.catamaran.tool.upgrade.platform.PlatformContext;
+import dev.catamaran.tool.upgrade.port.Ticker;
 import dev.catamaran.tool.upgrade.traffic.Bash;
 import dev.catamaran.tool.upgrade.traffic.PacketFilter;
 import java.io.IOException;

@@ -4,18 +4,17 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.catamaran.registry.settings.SavedText;
 import dev.catamaran.tool.live.Credentials;
-import dev.catamaran.tool.upgrade.GitIgnore;
-import dev.catamaran.tool.upgrade.StepFailedException;
-import dev.catamaran.tool.upgrade.StepFailedException.Refused;
-import dev.catamaran.tool.upgrade.Ticker;
 import dev.catamaran.tool.upgrade.file.Kubernetes;
 import dev.catamaran.tool.upgrade.file.TargetPlugins;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
-import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.kubernetes.api.Json;
 import dev.catamaran.tool.upgrade.kubernetes.api.Kind;
 import dev.catamaran.tool.upgrade.kubernetes.api.ObjectNames;
 import dev.catamaran.tool.upgrade.plan.Finding;
+import dev.catamaran.tool.upgrade.port.StepFailedException;
+import dev.catamaran.tool.upgrade.port.StepFailedException.Refused;
+import dev.catamaran.tool.upgrade.port.Ticker;
+import dev.catamaran.tool.upgrade.process.GitIgnore;
 import dev.catamaran.tool.upgrade.report.ResultsFolder;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -189,7 +188,7 @@ public final class JobLauncher {
         }
         List<String> configMaps =
                 new ArrayList<>(FinalFiles.ForGit.referred(workload.template(), "configMap"));
-        for (TargetPlugins plugins : List.of(file.plugins(), file.thenPlugins())) {
+        for (TargetPlugins plugins : file.targets()) {
             PluginVolume volume = new PluginVolume(target.workload(), plugins);
             configMaps.addAll(volume.parts());
             Path directory = source.toAbsolutePath().resolveSibling(".").normalize();
@@ -200,10 +199,18 @@ public final class JobLauncher {
         }
         List<String> services = own.stream().map(Json::name).toList();
         boolean addsContainers =
-                (file.packetFilter() || file.way() == Way.OFFLINE)
+                (file.packetFilter() || file.replacement().stopsCluster())
                         && kubectl.mayAddEphemeralContainers();
         List<JsonNode> objects =
-                new ArrayList<>(job.rights(services, file.then(), addsContainers, configMaps));
+                new ArrayList<>(
+                        job.rights(
+                                services,
+                                Stream.concat(
+                                                file.via().stream(),
+                                                file.then().stream().map(TargetPlugins::release))
+                                        .toList(),
+                                addsContainers,
+                                configMaps));
 
         objects.add(Json.secret(name, input));
         // first and apart, because kubectl goes on after an object that is refused

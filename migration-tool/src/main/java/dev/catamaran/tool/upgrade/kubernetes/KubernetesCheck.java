@@ -9,7 +9,6 @@ import dev.catamaran.tool.upgrade.container.ReleaseImages;
 import dev.catamaran.tool.upgrade.container.StaleDataCheck;
 import dev.catamaran.tool.upgrade.file.Kubernetes;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
-import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.kubernetes.api.Json;
 import dev.catamaran.tool.upgrade.kubernetes.api.Kind;
 import dev.catamaran.tool.upgrade.kubernetes.api.ObjectNames;
@@ -72,7 +71,8 @@ final class KubernetesCheck {
             workload = workload.withVariables(variables);
         }
         findings.addAll(
-                WorkloadFindings.of(workload, target, api, file.way() == Way.OFFLINE, accepted));
+                WorkloadFindings.of(
+                        workload, target, api, file.replacement().stopsCluster(), accepted));
         if (workload.nacos().isMissingNode()) {
             return CheckResult.of(findings);
         }
@@ -104,11 +104,11 @@ final class KubernetesCheck {
         if (isLive) {
             next.keepVariables(variables);
         }
-        if (!workload.keepsData() && file.way() == Way.ROLLING) {
+        if (!workload.keepsData() && file.replacement().mixesReleases()) {
             notes.add(
                     "No PersistentVolumeClaim holds the servers' data, so each new pod takes the"
                             + " records from the leader.");
-        } else if (!workload.keepsData() && (staged || file.way() == Way.OFFLINE)) {
+        } else if (!workload.keepsData() && (staged || file.replacement().stopsCluster())) {
             notes.add(
                     CheckResult.DEPLOYMENT
                             + "No PersistentVolumeClaim holds the servers' data. The driver carries"
@@ -232,7 +232,7 @@ final class KubernetesCheck {
                             pod.started(target.container()),
                             node,
                             salt,
-                            file.way() == Way.OFFLINE);
+                            file.replacement().stopsCluster());
             settings.put(address, read);
             String exec =
                     "kubectl -n %s exec %s -c %s --"
@@ -265,7 +265,7 @@ final class KubernetesCheck {
             add("", "settings-differ", evidence, remedy);
         }
         try {
-            set.tryTemplate(templates.interim(first, file.way()).template());
+            set.tryTemplate(templates.interim(first, file.replacement()).template());
             set.tryTemplate(templates.nacos2(first).template());
         } catch (IOException e) {
             findings.add(

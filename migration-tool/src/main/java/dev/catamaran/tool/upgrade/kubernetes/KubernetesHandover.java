@@ -2,7 +2,6 @@ package dev.catamaran.tool.upgrade.kubernetes;
 
 import static dev.catamaran.tool.upgrade.container.ContainerShell.HOME;
 
-import dev.catamaran.tool.upgrade.Handover;
 import dev.catamaran.tool.upgrade.container.ContainerShell;
 import dev.catamaran.tool.upgrade.container.DefinitionFindings;
 import dev.catamaran.tool.upgrade.file.Kubernetes;
@@ -11,6 +10,7 @@ import dev.catamaran.tool.upgrade.kubernetes.api.Kind;
 import dev.catamaran.tool.upgrade.kubernetes.api.ObjectNames;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import dev.catamaran.tool.upgrade.platform.PlatformContext;
+import dev.catamaran.tool.upgrade.port.OwnDefinition;
 import dev.catamaran.tool.upgrade.process.CommandProcess;
 import dev.catamaran.tool.upgrade.traffic.Bash;
 import java.io.IOException;
@@ -29,7 +29,7 @@ import tools.jackson.databind.JsonNode;
  * sent.
  */
 record KubernetesHandover(ApiClient api, PlatformContext context, Kubernetes target)
-        implements Handover {
+        implements OwnDefinition {
 
     /** The nodes have the images, so a pod that takes longer waits for a missing object. */
     private static final Duration PROBE_POD_LIMIT = Duration.ofSeconds(90);

@@ -4,17 +4,20 @@ import static dev.catamaran.tool.upgrade.container.ContainerShell.HOME;
 
 import dev.catamaran.tool.home.ServerJar;
 import dev.catamaran.tool.model.Member;
+import dev.catamaran.tool.release.NacosReleases;
+import dev.catamaran.tool.release.Strategy;
 import dev.catamaran.tool.upgrade.callers.AccessLog;
 import dev.catamaran.tool.upgrade.container.ContainerSettings;
 import dev.catamaran.tool.upgrade.container.NewFile;
+import dev.catamaran.tool.upgrade.file.CommonKeys;
 import dev.catamaran.tool.upgrade.file.Kubernetes;
 import dev.catamaran.tool.upgrade.file.TargetPlugins;
-import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.kubernetes.api.Json;
 import dev.catamaran.tool.upgrade.kubernetes.api.Kind;
 import dev.catamaran.tool.upgrade.kubernetes.api.ObjectNames;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import dev.catamaran.tool.upgrade.process.Resources;
+import dev.catamaran.tool.upgrade.route.NewRoute;
 import dev.catamaran.tool.upgrade.traffic.AccessLogScript;
 import dev.catamaran.tool.upgrade.traffic.DelayWrites;
 import java.io.IOException;
@@ -32,13 +35,12 @@ public record KubernetesInit(
         boolean isDeployment,
         Optional<String> namespace,
         String image,
-        String nacos2Image,
-        List<String> via,
+        NewRoute route,
         boolean offline)
         implements NewFile.Source {
-    /** Prints the minor release, since the server's jar names its parts in plain text. */
+    /** Prints the release, since the server's jar names its parts in plain text. */
     static final String PRINT_CORE_JAR =
-            "grep -ao 'lib/nacos-core-[0-9][.][0-9][0-9]*' %s/%s | head -n 1 | cut -d- -f3"
+            "grep -ao 'lib/nacos-core-[0-9][.][0-9][0-9]*[.][0-9][0-9]*' %s/%s | head -n 1 | cut -d- -f3"
                     .formatted(HOME, ServerJar.PATH);
 
     @Override
@@ -85,7 +87,7 @@ public record KubernetesInit(
                         "",
                         "",
                         image,
-                        nacos2Image,
+                        route.target(),
                         Map.of(),
                         Map.of(),
                         TargetPlugins.NONE,
@@ -121,8 +123,9 @@ public record KubernetesInit(
                         ? List.of(single)
                         : nodes(workload, kubectl.exec(target, first, readList), findings);
 
-        Way way = Way.of(nodes.size(), release, offline);
-        Finding.ofVia(way, via).ifPresent(findings::add);
+        Strategy strategy = Strategy.of(nodes.size(), release, offline);
+        // only the check may start a pod to look into an image
+        route.plan(strategy, release.strip(), NacosReleases::inName, findings);
         if (!findings.isEmpty()) {
             return "";
         }
@@ -137,14 +140,14 @@ public record KubernetesInit(
                                 Json.of(name),
                                 Json.of(workload.container()),
                                 Json.of(image),
-                                Json.of(nacos2Image),
+                                Json.of(route.target()),
                                 list);
         String companion = new PodTemplates(workload, target, nodes).companionAddress();
         String contextPath = workload.variable("SERVER_SERVLET_CONTEXTPATH");
         String path = contextPath.isEmpty() ? "/nacos" : contextPath;
         AccessLog.Source logs =
                 node -> kubectl.exec(target, Kubernetes.pod(node), AccessLogScript.of(path));
-        return text + way.settings(companion, path, via) + DelayWrites.setting(way, nodes, logs);
+        return text + CommonKeys.text(strategy, companion, path) + DelayWrites.setting(nodes, logs);
     }
 
     /** The container with variables of the Nacos image; else the first. */

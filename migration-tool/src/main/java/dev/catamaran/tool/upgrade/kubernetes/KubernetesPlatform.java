@@ -7,14 +7,10 @@ import dev.catamaran.tool.companion.Nacos3Settings;
 import dev.catamaran.tool.live.HostNames;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.release.NacosReleases;
-import dev.catamaran.tool.upgrade.Handover;
-import dev.catamaran.tool.upgrade.StepFailedException;
-import dev.catamaran.tool.upgrade.TrafficControl;
 import dev.catamaran.tool.upgrade.container.ContainerSettings;
 import dev.catamaran.tool.upgrade.container.ReleaseImages;
 import dev.catamaran.tool.upgrade.file.Kubernetes;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
-import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.kubernetes.PodTemplates.ChosenServer;
 import dev.catamaran.tool.upgrade.kubernetes.PodTemplates.WithSecret;
 import dev.catamaran.tool.upgrade.kubernetes.api.Json;
@@ -29,6 +25,9 @@ import dev.catamaran.tool.upgrade.platform.PlatformContext;
 import dev.catamaran.tool.upgrade.platform.Request;
 import dev.catamaran.tool.upgrade.platform.ServerControl;
 import dev.catamaran.tool.upgrade.platform.ServerRole;
+import dev.catamaran.tool.upgrade.port.OwnDefinition;
+import dev.catamaran.tool.upgrade.port.StepFailedException;
+import dev.catamaran.tool.upgrade.port.TrafficControl;
 import dev.catamaran.tool.upgrade.process.CommandProcess;
 import dev.catamaran.tool.upgrade.settings.SettingsControl;
 import dev.catamaran.tool.upgrade.settings.StoredVariables;
@@ -44,6 +43,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -192,11 +192,11 @@ public final class KubernetesPlatform implements ServerControl {
     }
 
     private boolean isOffline() {
-        return file.way() == Way.OFFLINE;
+        return file.replacement().stopsCluster();
     }
 
     private boolean isRolling() {
-        return file.way() == Way.ROLLING;
+        return file.replacement().mixesReleases();
     }
 
     private PodRoll roll(Request request) throws IOException, InterruptedException {
@@ -474,7 +474,7 @@ public final class KubernetesPlatform implements ServerControl {
             }
         }
         with.set().release(template.map(WithSecret::template), with.pods().all());
-        with.pods().signalPeerFinders("CONT");
+        with.pods().peerFinders().resume();
         Workload after =
                 new Workload(RolloutHold.without(api().workload(target)), target.container());
         List<JsonNode> own = after.ownServices(api().list(Kind.SERVICE));
@@ -556,11 +556,12 @@ public final class KubernetesPlatform implements ServerControl {
                 return false;
             }
             String pod = Kubernetes.pod(address);
-            return switch (file.way()) {
-                case OFFLINE -> allPods().isIdle(pod);
-                case ROLLING -> PodRoll.isHeld(parts().set(), pod);
-                case STAGED, SINGLE -> parts().pods().isStopped(pod);
-            };
+            if (file.replacement().stopsCluster()) {
+                return allPods().isIdle(pod);
+            }
+            return file.replacement().mixesReleases()
+                    ? PodRoll.isHeld(parts().set(), pod)
+                    : parts().pods().isStopped(pod);
         } catch (IOException unknown) {
             return false;
         }
@@ -661,7 +662,7 @@ public final class KubernetesPlatform implements ServerControl {
                     + " and a helm upgrade --atomic that fails before one has succeeded.";
         return RolloutHold.isOpen(live)
                 ? List.of(
-                        "Handover:  still open, so no new template replaces a pod. Apply the files in %s with your own tool, and then run catamaran upgrade handover with the same file."
+                        "OwnDefinition:  still open, so no new template replaces a pod. Apply the files in %s with your own tool, and then run catamaran upgrade handover with the same file."
                                 .formatted(files),
                         warning)
                 : List.of(warning);
@@ -673,7 +674,7 @@ public final class KubernetesPlatform implements ServerControl {
     }
 
     @Override
-    public Optional<Handover> handover() throws IOException {
+    public Optional<OwnDefinition> definition() throws IOException {
         return Optional.of(new KubernetesHandover(api(), context, target));
     }
 
@@ -714,10 +715,14 @@ public final class KubernetesPlatform implements ServerControl {
 
     private <T> T probe(List<String> images, HelperPods.ProbeReader<T> reader)
             throws IOException, InterruptedException {
-        String node = parts().pods().all().get(0).node();
-        JsonNode probe = parts().set().templates().probe(node, images);
+        // the route is read before any check has saved the workload
+        PodTemplates templates =
+                workspace.hasStatefulSet()
+                        ? parts().set().templates()
+                        : new PodTemplates(api().workload(target), target, file.addresses());
+        JsonNode probe = templates.probe(api().pods(file.addresses()).get(0).node(), images);
         WorkloadEdits.useLocalImages(probe);
-        return parts().helpers().withProbe(probe, reader);
+        return new HelperPods(api(), waiter(), templates).withProbe(probe, reader);
     }
 
     @Override
@@ -726,7 +731,17 @@ public final class KubernetesPlatform implements ServerControl {
     }
 
     private ReleaseImages releases(List<String> images) throws IOException, InterruptedException {
-        return probe(images, probe -> parts().helpers().releases(probe, images));
+        Map<String, String> read = new LinkedHashMap<>();
+        return probe(
+                images,
+                probe -> {
+                    for (int i = 0; i < images.size(); i++) {
+                        read.put(
+                                images.get(i),
+                                api().shell(probe.name(), "nacos-" + i).nacosVersion());
+                    }
+                    return new ReleaseImages(read);
+                });
     }
 
     @Override

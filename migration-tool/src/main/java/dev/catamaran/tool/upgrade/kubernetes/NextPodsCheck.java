@@ -175,7 +175,7 @@ final class NextPodsCheck {
             }
             String evidence = "the images cannot be tried: " + why;
             String remedy =
-                    ReleaseImages.remedy(context.file().way())
+                    ReleaseImages.remedy(context.file().hasMembers())
                             + " that the servers' pods can pull, and let each node pull or"
                             + " have the images of your template";
             if (why.contains("OutOf")) {
@@ -205,7 +205,7 @@ final class NextPodsCheck {
                 WorkloadEdits.useLocalImages(probe);
             }
             releases = Optional.of(helpers.withProbe(probe, reader));
-            ReleaseImages.require(releases.get().target(), context.file().way());
+            ReleaseImages.require(releases.get().target(), context.file().hasMembers());
         }
         return releases;
     }
@@ -252,7 +252,7 @@ final class NextPodsCheck {
             throws IOException, InterruptedException {
         PodTemplates templates = templates();
         boolean hasMembers = context.file().hasMembers();
-        JsonNode interim = admitted(templates.interim(settings, context.file().way()));
+        JsonNode interim = admitted(templates.interim(settings, context.file().replacement()));
         JsonNode helper =
                 admitted(templates.helper(templates.names().trial(), settings.trial(), settings));
         PodTemplates.WithSecret last = templates.nacos2(settings);

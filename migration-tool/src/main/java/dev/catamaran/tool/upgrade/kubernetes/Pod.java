@@ -48,7 +48,7 @@ record Pod(JsonNode json) {
      */
     String requestedImage(String container) {
         return json.at("/metadata/annotations")
-                .path(InterimTemplate.IMAGE)
+                .path(WorkloadEdits.IMAGE)
                 .asString(image(container));
     }
 

@@ -109,8 +109,8 @@ final class PodControl {
         set.prepare();
         resetChoices();
         set.use(transitional);
-        // it would take a pod that is being replaced off the member list, and so out of the raft
-        signalPeerFinders("STOP");
+
+        peerFinders().pause();
         data.backUp(pod);
     }
 
@@ -351,16 +351,8 @@ final class PodControl {
                 .anyMatch(one -> one.getValue().asString().equals(ChosenServer.NACOS1.key()));
     }
 
-    /** Pauses or resumes peer-finder in the operator's pods. */
-    void signalPeerFinders(String signal) throws IOException, InterruptedException {
-        if (!templates().workload().hasPeerFinder()) {
-            return;
-        }
-        for (Pod pod : all()) {
-            if (!pod.isTransitional() && pod.isRunning()) {
-                api.shell(pod.name(), nacos()).text(signal("peer-finder", signal));
-            }
-        }
+    PeerFinderHold peerFinders() {
+        return new PeerFinderHold(api, templates().workload(), templates().addresses());
     }
 
     static String signal(String program, String signal) {

@@ -3,8 +3,8 @@ package dev.catamaran.tool.upgrade.kubernetes;
 import static dev.catamaran.tool.upgrade.kubernetes.Workload.DATA;
 
 import dev.catamaran.tool.home.DurableFiles;
-import dev.catamaran.tool.upgrade.Ticker;
 import dev.catamaran.tool.upgrade.container.ContainerShell;
+import dev.catamaran.tool.upgrade.port.Ticker;
 import dev.catamaran.tool.upgrade.traffic.Bash;
 import java.io.IOException;
 import java.io.OutputStream;

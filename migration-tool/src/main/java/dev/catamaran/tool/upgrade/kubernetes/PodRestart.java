@@ -28,7 +28,7 @@ record PodRestart(
                     "the StatefulSet names the image %s, which is not the one that runs. Name the running one, or use catamaran upgrade"
                             .formatted(image));
         }
-        signalPeerFinders(name, "STOP");
+        peerFindersBesides(name).pause();
         if (RolloutHold.isOpen(workload) && workload.hasOutdatedPods()) {
             new RolloutHold(api, waiter, workload).allowNewPods();
         }
@@ -50,21 +50,13 @@ record PodRestart(
         }
         // the pod is still out of its Services, for which a readiness gate would wait
         waiter.untilProbed(name, Pod::passesProbes);
-        signalPeerFinders(name, "CONT");
+        peerFindersBesides(name).resume();
     }
 
-    /**
-     * peer-finder would take a pod that is not ready off the member list, and so out of the raft.
-     */
-    private void signalPeerFinders(String restarting, String signal)
-            throws IOException, InterruptedException {
-        if (api.workload(target).hasPeerFinder()) {
-            String script = PodControl.signal("peer-finder", signal);
-            for (String address : addresses) {
-                if (!Kubernetes.pod(address).equals(restarting)) {
-                    api.shell(Kubernetes.pod(address), target.container()).text(script);
-                }
-            }
-        }
+    private PeerFinderHold peerFindersBesides(String pod) throws IOException, InterruptedException {
+        return new PeerFinderHold(
+                api,
+                api.workload(target),
+                addresses.stream().filter(one -> !Kubernetes.pod(one).equals(pod)).toList());
     }
 }

@@ -80,8 +80,8 @@ final class PodRoll {
     /** Leaves a pod of the other release, which waits. */
     void stop(ServerRole server) throws IOException, InterruptedException {
         set.prepare();
-        // it would take a pod that is being replaced off the member list
-        swap.pods().signalPeerFinders("STOP");
+
+        swap.pods().peerFinders().pause();
         recordReleases();
         hold(server == ServerRole.OLD ? later : earlier);
     }

@@ -7,12 +7,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.catamaran.registry.settings.JobToken;
 import dev.catamaran.tool.companion.ImageVariables;
 import dev.catamaran.tool.live.nacos.ServerApi;
-import dev.catamaran.tool.release.NacosReleases;
+import dev.catamaran.tool.release.Trait;
 import dev.catamaran.tool.upgrade.container.ContainerSettings;
 import dev.catamaran.tool.upgrade.container.HealthCommand;
 import dev.catamaran.tool.upgrade.container.MountPoints;
 import dev.catamaran.tool.upgrade.file.Kubernetes;
-import dev.catamaran.tool.upgrade.file.Way;
+import dev.catamaran.tool.upgrade.file.Replacement;
 import dev.catamaran.tool.upgrade.kubernetes.api.Json;
 import dev.catamaran.tool.upgrade.kubernetes.api.ObjectNames;
 import dev.catamaran.tool.upgrade.kubernetes.api.QuotaRoom;
@@ -179,12 +179,11 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
     }
 
     /** For dry runs: the template that comes between the operator's and the target's. */
-    WithSecret interim(ContainerSettings settings, Way way) {
-        return switch (way) {
-            case STAGED -> transitional(Map.of("any", settings), "any", Optional.empty());
-            case ROLLING -> ReleaseGuard.addTo(nacos2(settings), "any", this);
-            case SINGLE, OFFLINE -> idle();
-        };
+    WithSecret interim(ContainerSettings settings, Replacement job) {
+        if (job.hasMembers()) {
+            return transitional(Map.of("any", settings), "any", Optional.empty());
+        }
+        return job.hasOutage() ? idle() : ReleaseGuard.addTo(nacos2(settings), "any", this);
     }
 
     /** The template that stays. */
@@ -195,7 +194,7 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
     /** The template of a release that follows another Nacos directly. */
     WithSecret release(ContainerSettings settings, String image, String release) {
         WithSecret next = nacos(settings, image, names().settingsOf(target.nacos2Image()));
-        if (!NacosReleases.isNacos3(NacosReleases.version(release))) {
+        if (!Trait.NACOS_3.test(release)) {
             return next;
         }
         ObjectNode nacos = nacos(next.template());

@@ -1,13 +1,13 @@
 package dev.catamaran.tool.upgrade.kubernetes;
 
-import dev.catamaran.tool.upgrade.Ticker;
-import dev.catamaran.tool.upgrade.TrafficControl;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
 import dev.catamaran.tool.upgrade.kubernetes.PodNetworks.Obstacle;
 import dev.catamaran.tool.upgrade.kubernetes.api.Json;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import dev.catamaran.tool.upgrade.platform.PlatformContext;
+import dev.catamaran.tool.upgrade.port.Ticker;
+import dev.catamaran.tool.upgrade.port.TrafficControl;
 import dev.catamaran.tool.upgrade.traffic.PacketFilter;
 import java.io.IOException;
 import java.time.Duration;
@@ -71,14 +71,14 @@ final class PodTraffic implements TrafficControl {
 
     @Override
     public boolean isRestricted(String address) throws IOException, InterruptedException {
-        return (!file.way().hasOutage() && services.selectsLabel())
+        return (!file.replacement().hasOutage() && services.selectsLabel())
                 || (networks.hasContainer(address) && filter.isRestricted(address));
     }
 
     /** A selector does not expire if the driver dies, and a single server has no substitute. */
     private boolean setServing(String address, boolean serves)
             throws IOException, InterruptedException {
-        return !file.way().hasOutage() && services.setServing(address, serves);
+        return !file.replacement().hasOutage() && services.setServing(address, serves);
     }
 
     private boolean filter(String address, Access access) throws IOException, InterruptedException {
@@ -152,7 +152,7 @@ final class PodTraffic implements TrafficControl {
     public List<String> describe() throws InterruptedException {
         List<String> notes = new ArrayList<>();
         try {
-            List<String> names = file.way().hasOutage() ? List.of() : services.names();
+            List<String> names = file.replacement().hasOutage() ? List.of() : services.names();
             if (!names.isEmpty()) {
                 notes.add(
                         ROUTINE
@@ -166,7 +166,7 @@ final class PodTraffic implements TrafficControl {
                                 + "The pods get no packet filter, because %s. %s"
                                         .formatted(
                                                 obstacle.get().reason(),
-                                                file.way().hasOutage()
+                                                file.replacement().hasOutage()
                                                         ? WITHOUT_FILTER_ALONE
                                                         : WITHOUT_FILTER));
             } else {

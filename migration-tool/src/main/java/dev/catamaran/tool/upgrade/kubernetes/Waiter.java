@@ -1,7 +1,7 @@
 package dev.catamaran.tool.upgrade.kubernetes;
 
-import dev.catamaran.tool.upgrade.Ticker;
 import dev.catamaran.tool.upgrade.platform.PlatformContext;
+import dev.catamaran.tool.upgrade.port.Ticker;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.function.Predicate;

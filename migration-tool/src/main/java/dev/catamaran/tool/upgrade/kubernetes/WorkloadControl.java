@@ -76,7 +76,7 @@ record WorkloadControl(ApiClient api, Waiter waiter, PodTemplates templates) {
         JsonNode current = live().at("/spec/template");
         // any change of a Deployment's template would replace its pod
         if (PodTemplates.digest(current).equals(PodTemplates.digest(next.template()))
-                && (InterimTemplate.isInterim(current) || workload().kind() == Kind.DEPLOYMENT)) {
+                && (WorkloadEdits.isInterim(current) || workload().kind() == Kind.DEPLOYMENT)) {
             return;
         }
         useVariant(next);
@@ -112,7 +112,7 @@ record WorkloadControl(ApiClient api, Waiter waiter, PodTemplates templates) {
             nodes.add(pod.node());
         }
         nodes.remove("");
-        return InterimTemplate.of(template, workload().container(), nodes);
+        return WorkloadEdits.interim(template, workload().container(), nodes);
     }
 
     private void await(JsonNode changed) throws IOException, InterruptedException {

@@ -142,4 +142,28 @@ final class WorkloadEdits {
     static boolean hasAddedClaim(JsonNode podOrTemplate) {
         return !Json.named(podOrTemplate.at("/spec/volumes"), ADDED_VOLUME).isMissingNode();
     }
+
+    /**
+     * The annotation of an interim template, with the Nacos container's image as the driver wrote
+     * it.
+     */
+    static final String IMAGE = "catamaran/image";
+
+    /**
+     * The form that a template has while the driver controls the pods. A pod of it starts from the
+     * images that the check has pulled to these nodes, so an outage of the registry cannot keep a
+     * server down.
+     */
+    static ObjectNode interim(JsonNode template, String container, Set<String> nodes) {
+        ObjectNode copy = (ObjectNode) template.deepCopy();
+        useLocalImages(copy);
+        preferNodes(copy, nodes);
+        String image = Json.text(Json.container(template, container), "/image");
+        copy.withObject("/metadata/annotations").put(IMAGE, image);
+        return copy;
+    }
+
+    static boolean isInterim(JsonNode podOrTemplate) {
+        return podOrTemplate.at("/metadata/annotations").has(IMAGE);
+    }
 }

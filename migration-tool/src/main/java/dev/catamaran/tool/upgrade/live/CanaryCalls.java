@@ -9,7 +9,7 @@ import dev.catamaran.tool.live.nacos.ServedConfig;
 import dev.catamaran.tool.live.nacos.ServerKind;
 import dev.catamaran.tool.model.UpgradeLock;
 import dev.catamaran.tool.model.config.ConfigKey;
-import dev.catamaran.tool.upgrade.Canary;
+import dev.catamaran.tool.upgrade.port.Canary;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -13,9 +13,9 @@ import dev.catamaran.tool.live.nacos.ServerApi;
 import dev.catamaran.tool.live.nacos.ServerKind;
 import dev.catamaran.tool.live.reading.LiveRegistry;
 import dev.catamaran.tool.model.config.ConfigKey;
-import dev.catamaran.tool.release.NacosReleases;
-import dev.catamaran.tool.upgrade.Canary;
+import dev.catamaran.tool.release.Trait;
 import dev.catamaran.tool.upgrade.plan.Client;
+import dev.catamaran.tool.upgrade.port.Canary;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -69,7 +69,7 @@ final class ClientReader {
                     .forEach(one -> clients.add(Client.of(one.ip(), one.agent(), false)));
         }
         String version = new ServerApi(nodes.get(0).anonymous()::probe).state().version();
-        if (NacosReleases.hidesRegistrationProtocol(version)) {
+        if (Trait.HIDES_REGISTRATION_PROTOCOL.test(version)) {
             Parallel.map(services, PARALLEL, new Instances(nodes.get(0).server()::once)::list)
                     .stream()
                     .flatMap(List::stream)

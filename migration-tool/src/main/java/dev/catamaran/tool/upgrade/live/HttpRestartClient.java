@@ -26,12 +26,13 @@ import dev.catamaran.tool.live.nacos.ServerKind;
 import dev.catamaran.tool.live.nacos.ServiceState;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.model.config.ConfigKey;
-import dev.catamaran.tool.upgrade.Canary;
-import dev.catamaran.tool.upgrade.RestartClient;
-import dev.catamaran.tool.upgrade.TrafficControl;
-import dev.catamaran.tool.upgrade.TrafficControl.Timer;
+import dev.catamaran.tool.release.Trait;
 import dev.catamaran.tool.upgrade.plan.ClientMove;
 import dev.catamaran.tool.upgrade.plan.Software;
+import dev.catamaran.tool.upgrade.port.Canary;
+import dev.catamaran.tool.upgrade.port.RestartClient;
+import dev.catamaran.tool.upgrade.port.TrafficControl;
+import dev.catamaran.tool.upgrade.port.TrafficControl.Timer;
 import dev.catamaran.tool.upgrade.process.CommandProcess;
 import dev.catamaran.tool.upgrade.traffic.Bash;
 import dev.catamaran.tool.upgrade.traffic.RequestTimer;
@@ -383,7 +384,7 @@ record HttpRestartClient(
     @Override
     public Set<ConfigKey> differingConfigs(String address, Map<ConfigKey, String> md5s)
             throws IOException {
-        return kind(address).isAtLeast(3, 2)
+        return kind(address).has(Trait.LACKS_V1_API)
                 ? ConfigCache.differingOverGrpc(server(address), md5s)
                 : new ConfigCache(server(address)::once).differing(md5s);
     }

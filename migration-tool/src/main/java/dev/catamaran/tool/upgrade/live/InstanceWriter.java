@@ -9,7 +9,7 @@ import dev.catamaran.tool.live.nacos.ServerCall;
 import dev.catamaran.tool.live.nacos.ServerKind;
 import dev.catamaran.tool.live.nacos.ServerReply;
 import dev.catamaran.tool.live.nacos.Transport;
-import dev.catamaran.tool.release.NacosReleases;
+import dev.catamaran.tool.release.Trait;
 import java.io.IOException;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -39,7 +39,7 @@ record InstanceWriter(NodeReader node, Function<NodeReader, Transport> transport
             throws IOException {
         // where the adapter is installed, the write should take the same path as those of
         // applications
-        ServerKind api = node.kind().isAtLeast(3, 2) ? ServerKind.ANY_WITH_V1 : node.kind();
+        ServerKind api = node.kind().has(Trait.LACKS_V1_API) ? ServerKind.ANY_WITH_V1 : node.kind();
         Transport first = transport.apply(node);
         ServerReply reply = first.send(request.apply(new Instances(first, api), instance));
         if (!reply.isNoRoute()) {
@@ -52,9 +52,7 @@ record InstanceWriter(NodeReader node, Function<NodeReader, Transport> transport
 
     private NodeReader owner(InstanceKey key) throws IOException {
         ServerApi.State state = node.identify();
-        if (state.standalone()
-                || !NacosReleases.is(state.version(), NacosReleases::servesGrpc)
-                || node.isMember()) {
+        if (state.standalone() || !Trait.SERVES_GRPC.test(state.version()) || node.isMember()) {
             return node;
         }
         String address = new NamingClients(node.server()::once, node.kind()).ownerOf(key);

@@ -9,12 +9,13 @@ import dev.catamaran.tool.model.Refusal;
 import dev.catamaran.tool.records.ExportFile;
 import dev.catamaran.tool.records.ExportHeader;
 import dev.catamaran.tool.records.RecordSet;
-import dev.catamaran.tool.upgrade.ContentClient;
-import dev.catamaran.tool.upgrade.JobProgress;
-import dev.catamaran.tool.upgrade.JobProgress.StepResult;
-import dev.catamaran.tool.upgrade.JobStore;
-import dev.catamaran.tool.upgrade.Saved;
 import dev.catamaran.tool.upgrade.home.PackedGroups;
+import dev.catamaran.tool.upgrade.job.EarlierJournal;
+import dev.catamaran.tool.upgrade.job.JobProgress;
+import dev.catamaran.tool.upgrade.job.JobProgress.StepResult;
+import dev.catamaran.tool.upgrade.job.JobStore;
+import dev.catamaran.tool.upgrade.job.Saved;
+import dev.catamaran.tool.upgrade.port.ContentClient;
 import dev.catamaran.tool.upgrade.process.CommandProcess;
 import dev.catamaran.tool.upgrade.watch.Event;
 import java.io.FileOutputStream;
@@ -63,9 +64,9 @@ record JournalStore(
     private static final String REVISION = "revision";
 
     /** The progress of a job; empty if its driver was killed before it saved any. */
-    static Optional<JobProgress> progress(Job job, Path folder) throws IOException {
+    static Optional<JobProgress> progress(Job job, Path folder, int servers) throws IOException {
         try {
-            return newest(job, folder).map(json -> JSON.treeToValue(json, JobProgress.class));
+            return newest(job, folder).map(json -> EarlierJournal.read(json, servers));
         } catch (JacksonException e) {
             throw new IOException(
                     "job "

@@ -16,10 +16,11 @@ import dev.catamaran.tool.live.nacos.ServerReply;
 import dev.catamaran.tool.live.nacos.Transport;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.release.NacosReleases;
-import dev.catamaran.tool.upgrade.Canary;
+import dev.catamaran.tool.release.Trait;
 import dev.catamaran.tool.upgrade.plan.NodeState;
 import dev.catamaran.tool.upgrade.plan.NodeState.MemberState;
 import dev.catamaran.tool.upgrade.plan.Software;
+import dev.catamaran.tool.upgrade.port.Canary;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
@@ -115,7 +116,7 @@ record NodeReader(
             state = new ServerApi(anonymous::probe, ServerKind.ANY_WITH_V3).state();
         }
         known.set(
-                NacosReleases.is(state.version(), NacosReleases::isNacos3)
+                Trait.NACOS_3.test(state.version())
                         ? new ServerKind(Generation.V3X, state.version())
                         : ServerKind.ANY_WITH_V1);
         return state;

@@ -8,26 +8,30 @@ import dev.catamaran.tool.job.Journal;
 import dev.catamaran.tool.job.LeaseKeeper;
 import dev.catamaran.tool.job.Worker;
 import dev.catamaran.tool.security.SecurityState;
-import dev.catamaran.tool.upgrade.ClusterClient;
-import dev.catamaran.tool.upgrade.GitIgnore;
-import dev.catamaran.tool.upgrade.JobProgress;
-import dev.catamaran.tool.upgrade.Observer;
-import dev.catamaran.tool.upgrade.Platform;
-import dev.catamaran.tool.upgrade.Saved;
-import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.callers.TrialNotes;
 import dev.catamaran.tool.upgrade.driver.Admission;
 import dev.catamaran.tool.upgrade.driver.Driver;
 import dev.catamaran.tool.upgrade.driver.InheritedJob;
 import dev.catamaran.tool.upgrade.file.Hosts;
+import dev.catamaran.tool.upgrade.hold.Holds;
+import dev.catamaran.tool.upgrade.job.JobProgress;
+import dev.catamaran.tool.upgrade.job.JobSpec;
+import dev.catamaran.tool.upgrade.job.Saved;
+import dev.catamaran.tool.upgrade.observer.Observer;
+import dev.catamaran.tool.upgrade.port.ClusterClient;
+import dev.catamaran.tool.upgrade.port.OwnDefinition;
+import dev.catamaran.tool.upgrade.port.Platform;
+import dev.catamaran.tool.upgrade.port.StepFailedException;
+import dev.catamaran.tool.upgrade.process.GitIgnore;
 import dev.catamaran.tool.upgrade.report.UpgradeReport;
-import dev.catamaran.tool.upgrade.restart.Holds;
+import dev.catamaran.tool.upgrade.task.Options;
 import dev.catamaran.tool.upgrade.watch.Event;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -68,18 +72,7 @@ public record UpgradeJob(
             Driver.Result result,
             Optional<Path> report,
             List<String> harm,
-            List<String> summary) {
-
-        /** The same with one more line in the summary. */
-        public Ending with(String line) {
-            return new Ending(
-                    job,
-                    result,
-                    report,
-                    harm,
-                    Stream.concat(summary.stream(), Stream.of(line)).toList());
-        }
-    }
+            List<String> summary) {}
 
     /**
      * This cluster's unfinished job.
@@ -95,11 +88,27 @@ public record UpgradeJob(
         return job;
     }
 
-    /** The release that a job leads to; an empty text in the staged way. */
-    public static Optional<String> target(Optional<Job> job) throws IOException {
+    /** The last upgrade of this cluster that has ended, unless it was rolled back. */
+    public Optional<JobSpec> lastUpgrade(Journal journal) throws IOException {
+        for (Job job :
+                jobs(journal, Set.of(JobState.DONE))
+                        .sorted(Comparator.comparing(Job::id).reversed())
+                        .toList()) {
+            Optional<JobProgress> upgrade =
+                    progress(Optional.of(job)).filter(one -> !one.spec().keepsRelease());
+            if (upgrade.isPresent()) {
+                return upgrade.filter(one -> !one.rollback() && one.current().isEmpty())
+                        .map(JobProgress::spec);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Empty if the job's driver was killed before it saved any. */
+    public Optional<JobProgress> progress(Optional<Job> job) throws IOException {
         return job.isEmpty()
                 ? Optional.empty()
-                : JournalStore.progress(job.get(), folder(job.get())).map(JobProgress::target);
+                : JournalStore.progress(job.get(), folder(job.get()), observer.addresses().size());
     }
 
     private static StepFailedException held(Job job) {
@@ -129,11 +138,9 @@ public record UpgradeJob(
         return InheritedJob.find(observer, platform.inspector(), known(unfinished), accepted);
     }
 
-    private static Optional<Admission.Unfinished> known(Optional<Job> job) throws IOException {
-        return job.isEmpty()
-                ? Optional.empty()
-                : JournalStore.progress(job.get(), folder(job.get()))
-                        .map(progress -> new Admission.Unfinished(job.get().id(), progress));
+    private Optional<Admission.Unfinished> known(Optional<Job> job) throws IOException {
+        return progress(job)
+                .map(progress -> new Admission.Unfinished(job.orElseThrow().id(), progress));
     }
 
     /** Closes a job of which the cluster has no trace, as after a take-over on another machine. */
@@ -141,7 +148,7 @@ public record UpgradeJob(
             throws IOException, StepFailedException, InterruptedException {
         // the rollback of a single server takes no lock, and 0.5.0 shared no progress
         boolean mayBeHidden =
-                observer.file().way().hasOutage()
+                observer.file().replacement().hasOutage()
                         && known(Optional.of(job))
                                 .filter(one -> one.progress().rollback())
                                 .isPresent();
@@ -157,7 +164,11 @@ public record UpgradeJob(
     }
 
     /** What decides where a run begins. It changes no server. */
-    public Admission admission(Optional<Job> unfinished, Optional<InheritedJob> takeOver)
+    public Admission admission(
+            Optional<Job> unfinished,
+            Optional<InheritedJob> takeOver,
+            Platform platform,
+            Set<String> accepted)
             throws IOException, StepFailedException {
         if (unfinished.isPresent()) {
             String id = unfinished.get().id();
@@ -169,7 +180,7 @@ public record UpgradeJob(
             }
         }
         observer.log().accept("checking the cluster");
-        return new Admission(observer, known(unfinished), takeOver);
+        return new Admission(observer, platform.inspector(), known(unfinished), takeOver, accepted);
     }
 
     /**
@@ -183,7 +194,7 @@ public record UpgradeJob(
             Optional<Job> unfinished,
             JobProgress progress,
             Function<Path, Platform> commands,
-            Driver.Options options)
+            Options options)
             throws IOException, StepFailedException {
         boolean resumes = unfinished.isPresent() && !options.takeOver();
         String id = resumes ? unfinished.orElseThrow().id() : create(journal, options);
@@ -220,12 +231,18 @@ public record UpgradeJob(
         List<Event> events = store.timeline();
         boolean upgraded = result.outcome() == Driver.Outcome.UPGRADED;
         List<String> left =
-                progress.restarts() ? List.of() : platform.inspector().leftBehind(upgraded);
+                progress.spec().keepsRelease()
+                        ? List.of()
+                        : platform.inspector().leftBehind(upgraded);
         List<String> lines = new ArrayList<>(upgraded ? TrialNotes.read(folder) : List.of());
         if (upgraded || result.outcome() == Driver.Outcome.SECURED) {
             lines.addAll(securityLines(store.read(Saved.SECURITY)));
         }
         lines.addAll(upgraded ? summaryLines(platform) : List.of());
+        if (progress.spec().purpose() == JobSpec.Purpose.HANDOVER
+                && result.progress().current().isEmpty()) {
+            lines.add("Handover:  complete. " + OwnDefinition.HANDED_OVER);
+        }
         UpgradeReport report =
                 new UpgradeReport(id, observer.file().addresses(), result, events, left, lines);
         return new Ending(id, result, write(report, folder), report.harm(), report.summary());
@@ -269,7 +286,7 @@ public record UpgradeJob(
                 .filter(one -> cluster().equals(one.arguments().get(CLUSTER)));
     }
 
-    private String create(Journal journal, Driver.Options options) throws IOException {
+    private String create(Journal journal, Options options) throws IOException {
         TreeMap<String, String> arguments = new TreeMap<>();
         arguments.put(CLUSTER, cluster());
         arguments.put(FILE, source.toAbsolutePath().toString());

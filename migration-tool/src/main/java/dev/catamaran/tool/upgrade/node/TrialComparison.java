@@ -14,12 +14,13 @@ import dev.catamaran.tool.live.nacos.replay.PushProbe;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.model.config.ConfigKey;
 import dev.catamaran.tool.release.GeneratedDifferences;
-import dev.catamaran.tool.upgrade.Ticker;
+import dev.catamaran.tool.release.Trait;
 import dev.catamaran.tool.upgrade.callers.ReadSample;
 import dev.catamaran.tool.upgrade.live.HttpCluster;
 import dev.catamaran.tool.upgrade.node.ChannelComparison.Side;
 import dev.catamaran.tool.upgrade.plan.Content;
 import dev.catamaran.tool.upgrade.plan.Inventory;
+import dev.catamaran.tool.upgrade.port.Ticker;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -139,7 +140,7 @@ public record TrialComparison(
             channels.add(PushProbe.LONG_POLL);
             subscribers.forEach(agent -> channels.add(PushProbe.udp(agent)));
         }
-        if (!release.startsWith("1.")) {
+        if (!Trait.NACOS_1.test(release)) {
             channels.add(PushProbe.GRPC);
         }
         ChannelComparison comparison =

@@ -13,9 +13,9 @@ import dev.catamaran.tool.live.nacos.ServerKind;
 import dev.catamaran.tool.live.nacos.ServerReply;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.model.Refusal;
-import dev.catamaran.tool.release.NacosReleases;
-import dev.catamaran.tool.upgrade.Ticker;
+import dev.catamaran.tool.release.Trait;
 import dev.catamaran.tool.upgrade.callers.ReadSample;
+import dev.catamaran.tool.upgrade.port.Ticker;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.nio.file.Files;
@@ -168,9 +168,7 @@ public record TrialStart(
 
     static ServerKind kind(LiveServer server) throws IOException {
         String version = new ServerApi(server::probe, ServerKind.ANY_WITH_V3).state().version();
-        return NacosReleases.is(version, NacosReleases::isNacos3)
-                ? ServerKind.ANY_WITH_V3
-                : ServerKind.ANY_WITH_V1;
+        return Trait.NACOS_3.test(version) ? ServerKind.ANY_WITH_V3 : ServerKind.ANY_WITH_V1;
     }
 
     /** Publishes, reads and deletes a config, and checks that logins protect it. */

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * What is known before the first change.
  *
  * @param notes what the operator should know, but need not act on
- * @param releases those that the file supplies, the target last; none if they could not be read
+ * @param releases the target of each job of the route; none if the first could not be read
  * @param embedded whether the configuration is in Derby
  * @param stores the digests of the database that each node's settings name, where they were read
  */
@@ -76,9 +76,9 @@ public record CheckResult(
                 List.of(), List.of(), List.of(), List.copyOf(releases), false, Map.of());
     }
 
-    /** The last of the releases; empty if there is none. */
+    /** The target of the first job; empty if it could not be read. */
     public String target() {
-        return releases.isEmpty() ? "" : releases.get(releases.size() - 1);
+        return releases.isEmpty() ? "" : releases.get(0);
     }
 
     public CheckResult withEvidence(UnaryOperator<String> change) {

@@ -2,7 +2,7 @@ package dev.catamaran.tool.upgrade.plan;
 
 import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.judgement.Phase;
-import dev.catamaran.tool.release.NacosReleases;
+import dev.catamaran.tool.release.Trait;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -33,6 +33,18 @@ public record ClusterState(List<NodeState> nodes) {
         return nodes.stream()
                 .flatMap(node -> node.release().stream())
                 .min(Comparator.naturalOrder());
+    }
+
+    public Optional<MemberVersion> newestRelease() {
+        return nodes.stream()
+                .flatMap(node -> node.release().stream())
+                .max(Comparator.naturalOrder());
+    }
+
+    /** Whether every node runs the same Nacos release. */
+    public boolean runsOneRelease() {
+        return oldestRelease().isPresent()
+                && nodes.stream().allMatch(node -> node.release().equals(oldestRelease()));
     }
 
     public List<String> runningBesides(Software software, String address) {
@@ -97,9 +109,7 @@ public record ClusterState(List<NodeState> nodes) {
         NodeState node = node(address);
         boolean safe =
                 (node.runsNacos2OrLater() || node.phase().equals(Phase.FINALIZED.name()))
-                        && oldestRelease()
-                                .filter(NacosReleases::acknowledgesRefusedWrites)
-                                .isEmpty();
+                        && oldestRelease().filter(Trait.ACKNOWLEDGES_REFUSED_WRITES).isEmpty();
         return oldestFirstBesides(address).stream().findFirst().filter(successor -> safe);
     }
 
@@ -224,9 +234,9 @@ public record ClusterState(List<NodeState> nodes) {
      * none has secrets of 3.x yet.
      */
     public boolean awaitsFirstNacos3(String target) {
-        return NacosReleases.is(target, NacosReleases::isNacos3)
+        return Trait.NACOS_3.test(target)
                 && nodes.stream()
                         .map(NodeState::release)
-                        .allMatch(own -> own.isPresent() && !NacosReleases.isNacos3(own.get()));
+                        .allMatch(own -> own.isPresent() && !Trait.NACOS_3.test(own.get()));
     }
 }

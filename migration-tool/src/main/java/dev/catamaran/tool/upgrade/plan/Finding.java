@@ -1,8 +1,6 @@
 package dev.catamaran.tool.upgrade.plan;
 
 import dev.catamaran.tool.release.UpgradePolicy;
-import dev.catamaran.tool.upgrade.file.Way;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -51,12 +49,11 @@ public record Finding(String node, String check, String evidence, String remedy)
                 count == 2 ? UpgradePolicy.OFFLINE_OFFER : OTHER_WAYS);
     }
 
-    /** Refuses the releases given to {@code upgrade init} where the way passes none. */
-    public static Optional<Finding> ofVia(Way way, List<String> via) {
-        String remedy =
-                "leave out --via. To take a cluster of 1.x to 3.x, name 2.5 as the target, and 3.x"
-                        + " with --then";
-        return new Finding("", "no-way", "only a cluster of 2.x passes other releases", remedy)
-                .when(!via.isEmpty() && way != Way.ROLLING);
+    public static Finding noWay(String evidence, String remedy) {
+        return new Finding("", "no-way", evidence, remedy);
+    }
+
+    public static Finding noWay(UpgradePolicy.Obstacle obstacle) {
+        return noWay(obstacle.reason(), obstacle.remedy());
     }
 }

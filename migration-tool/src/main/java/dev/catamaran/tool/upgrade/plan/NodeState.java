@@ -49,6 +49,11 @@ public record NodeState(
                 address, software, "", List.of(why), Map.of(), Map.of(), Optional.empty());
     }
 
+    /** Whether it has the raft group in which a cluster replicates its Derby database. */
+    public boolean hasEmbeddedStorage() {
+        return leaders.containsKey("nacos_config");
+    }
+
     public boolean runs(Software wanted) {
         return software == wanted;
     }

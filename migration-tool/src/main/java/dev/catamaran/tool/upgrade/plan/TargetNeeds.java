@@ -3,7 +3,7 @@ package dev.catamaran.tool.upgrade.plan;
 import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.tool.companion.Plugins;
 import dev.catamaran.tool.model.config.ContentKey;
-import dev.catamaran.tool.release.NacosReleases;
+import dev.catamaran.tool.release.Trait;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -31,9 +31,7 @@ public record TargetNeeds(MemberVersion from, MemberVersion to, List<String> plu
      */
     public CheckResult ofClients(
             Optional<List<Client>> clients, Optional<String> blindness, boolean hasRollback) {
-        if (hasAdapter()
-                || NacosReleases.servesHttpClients(to)
-                || !NacosReleases.servesHttpClients(from)) {
+        if (hasAdapter() || !Trait.LACKS_V1_API.test(to) || Trait.LACKS_V1_API.test(from)) {
             return CheckResult.NOTHING;
         }
         List<Client> overHttp =
@@ -78,7 +76,7 @@ public record TargetNeeds(MemberVersion from, MemberVersion to, List<String> plu
                                 .formatted(key))
                 .when(
                         running.usesLdap()
-                                && NacosReleases.lacksLdapLibrary(to)
+                                && Trait.LACKS_LDAP_LIBRARY.test(to)
                                 && !Plugins.contains(plugins, LDAP_LIBRARY));
     }
 
@@ -96,7 +94,7 @@ public record TargetNeeds(MemberVersion from, MemberVersion to, List<String> plu
         return new Finding("", "agents-hidden", evidence, remedy)
                 .when(
                         hasAgents
-                                && NacosReleases.hidesEarlierAgents(to)
-                                && !NacosReleases.hidesEarlierAgents(from));
+                                && Trait.HIDES_EARLIER_AGENTS.test(to)
+                                && !Trait.HIDES_EARLIER_AGENTS.test(from));
     }
 }

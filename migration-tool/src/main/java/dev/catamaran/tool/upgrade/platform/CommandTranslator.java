@@ -4,15 +4,15 @@ import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.tool.companion.JavaTimeZone;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.release.NacosReleases;
+import dev.catamaran.tool.release.Trait;
 import dev.catamaran.tool.schema.SchemaAddition;
-import dev.catamaran.tool.upgrade.Platform;
-import dev.catamaran.tool.upgrade.PlatformInspector;
-import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.callers.AccessLog;
 import dev.catamaran.tool.upgrade.callers.TrialNotes;
 import dev.catamaran.tool.upgrade.file.CommandName;
-import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.plan.Step;
+import dev.catamaran.tool.upgrade.port.Platform;
+import dev.catamaran.tool.upgrade.port.PlatformInspector;
+import dev.catamaran.tool.upgrade.port.StepFailedException;
 import dev.catamaran.tool.upgrade.process.CommandProcess;
 import dev.catamaran.tool.upgrade.process.ProcessRunner;
 import java.io.IOException;
@@ -117,7 +117,7 @@ public final class CommandTranslator implements Platform {
                 // only Nacos 1.3 needs it, and starting a JVM would lengthen the gap
                 if (control.savedRelease(request.address())
                         .flatMap(MemberVersion::parse)
-                        .map(NacosReleases::keepsRecordsOnlyInMemory)
+                        .map(Trait.KEEPS_RECORDS_ONLY_IN_MEMORY::test)
                         .orElse(true)) {
                     change(request, DataChange.FOR_CATAMARAN);
                 }
@@ -142,7 +142,7 @@ public final class CommandTranslator implements Platform {
             case START_SAME -> start(request, ServerRole.SAME);
             case START_OLD -> {
                 // an offline upgrade puts the data back everywhere before any server starts
-                if (context.file().way() != Way.OFFLINE) {
+                if (!context.file().replacement().stopsCluster()) {
                     change(request, DataChange.PUT_BACK);
                 }
                 start(request, ServerRole.OLD);
@@ -178,7 +178,7 @@ public final class CommandTranslator implements Platform {
         MemberVersion target = NacosReleases.version(control.target());
         List<String> options =
                 new ArrayList<>(List.of("--to=" + NacosReleases.schemaVersion(target)));
-        if (NacosReleases.isNacos3(target)) {
+        if (Trait.NACOS_3.test(target)) {
             options.add("--sync-copies");
         }
         if (NacosReleases.hasUnknownSchema(target)) {
@@ -202,7 +202,7 @@ public final class CommandTranslator implements Platform {
             options.add("--release=" + request.to());
         }
         Optional<Path> records = Optional.empty();
-        if (change == DataChange.SET_ASIDE && context.file().way() == Way.SINGLE) {
+        if (change == DataChange.SET_ASIDE && context.file().replacement().isSingleServer()) {
             // the raft's voter is named by the server's own port, which a container may publish as
             // another
             Member node = Member.parse(request.address()).orElseThrow();
@@ -213,7 +213,7 @@ public final class CommandTranslator implements Platform {
             options.add("--address=" + node.host() + ":" + port);
             records = Optional.of(CommandProcess.carriedFile(context.job())).filter(Files::exists);
         }
-        if (context.file().way() == Way.OFFLINE) {
+        if (context.file().replacement().stopsCluster()) {
             options.add("--members=" + String.join(",", context.file().addresses()));
             control.savedSettings(request.address())
                     .flatMap(JavaTimeZone::of)
@@ -238,8 +238,8 @@ public final class CommandTranslator implements Platform {
             throws IOException, StepFailedException, InterruptedException {
         // such a server would expire live instances while it starts, although the checks are paused
         boolean ignoresPause =
-                !context.file().way().hasOutage()
-                        && NacosReleases.is(request.from(), NacosReleases::ignoresStoredSwitches);
+                !context.file().replacement().hasOutage()
+                        && Trait.IGNORES_STORED_SWITCHES.test(request.from());
         control.start(request, server, ignoresPause ? "NACOS_NAMING_USE_NEW_RAFT_FIRST=true" : "");
         started.put(request.command() + " " + request.address(), new Start(request, server));
     }

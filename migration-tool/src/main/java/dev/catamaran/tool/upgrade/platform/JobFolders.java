@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade.platform;
 
+import dev.catamaran.tool.upgrade.platform.Cleanup.Leftover;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package dev.catamaran.tool.upgrade.platform;
 
-import dev.catamaran.tool.upgrade.Ticker;
 import dev.catamaran.tool.upgrade.callers.TrialNotes;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
+import dev.catamaran.tool.upgrade.port.Ticker;
 import dev.catamaran.tool.upgrade.process.ProgramRunner;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -12,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import java.util.zip.ZipFile;
 
@@ -29,9 +28,9 @@ public record PluginJars(Path directory, TargetPlugins plugins) {
         return plugins.jars().stream().map(directory::resolve).toList();
     }
 
-    /** What is wrong with the jars of both jobs. */
+    /** What is wrong with the jars of any job. */
     public static List<Finding> check(Path directory, UpgradeFile file) {
-        return Stream.of(file.plugins(), file.thenPlugins())
+        return file.targets().stream()
                 .flatMap(named -> new PluginJars(directory, named).files().stream())
                 .flatMap(jar -> check(jar).stream())
                 .toList();

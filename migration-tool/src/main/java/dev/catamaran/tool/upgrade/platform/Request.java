@@ -1,6 +1,6 @@
 package dev.catamaran.tool.upgrade.platform;
 
-import dev.catamaran.tool.release.NacosReleases;
+import dev.catamaran.tool.release.Trait;
 import dev.catamaran.tool.upgrade.file.CommandName;
 
 /**
@@ -16,7 +16,7 @@ public record Request(CommandName command, String address, String from, String t
      * The oldest Java that runs the later release. No release is named where 2.x follows a member.
      */
     public int leastJava() {
-        return NacosReleases.is(to, NacosReleases::isNacos3) ? 17 : 8;
+        return Trait.NACOS_3.test(to) ? 17 : 8;
     }
 
     /**
@@ -27,7 +27,6 @@ public record Request(CommandName command, String address, String from, String t
     }
 
     public boolean involvesNacos3() {
-        return NacosReleases.is(from, NacosReleases::isNacos3)
-                || NacosReleases.is(to, NacosReleases::isNacos3);
+        return Trait.NACOS_3.test(from) || Trait.NACOS_3.test(to);
     }
 }

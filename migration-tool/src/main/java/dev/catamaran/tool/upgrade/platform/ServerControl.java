@@ -1,8 +1,8 @@
 package dev.catamaran.tool.upgrade.platform;
 
 import dev.catamaran.registry.settings.ProcessSettings;
-import dev.catamaran.tool.upgrade.PlatformInspector;
-import dev.catamaran.tool.upgrade.StepFailedException;
+import dev.catamaran.tool.upgrade.port.PlatformInspector;
+import dev.catamaran.tool.upgrade.port.StepFailedException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -19,6 +19,15 @@ public interface ServerControl extends PlatformInspector {
 
     /** The release in the file's target archive or image. */
     String target() throws IOException, InterruptedException;
+
+    @Override
+    default Optional<String> knownTarget() throws InterruptedException {
+        try {
+            return Optional.of(target());
+        } catch (IOException gone) {
+            return Optional.empty();
+        }
+    }
 
     /** The settings that the check has saved of a node, unless they are kept on that node. */
     Optional<ProcessSettings> savedSettings(String address) throws IOException;

@@ -2,8 +2,8 @@ package dev.catamaran.tool.upgrade.process;
 
 import dev.catamaran.registry.settings.SavedText;
 import dev.catamaran.tool.home.DurableFiles;
-import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.file.CommandName;
+import dev.catamaran.tool.upgrade.port.StepFailedException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -1,14 +1,14 @@
 package dev.catamaran.tool.upgrade.process;
 
-import dev.catamaran.tool.upgrade.Platform;
-import dev.catamaran.tool.upgrade.PlatformInspector;
-import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import dev.catamaran.tool.upgrade.plan.Step;
+import dev.catamaran.tool.upgrade.port.Platform;
+import dev.catamaran.tool.upgrade.port.PlatformInspector;
+import dev.catamaran.tool.upgrade.port.StepFailedException;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package dev.catamaran.tool.upgrade.process;
 
 import dev.catamaran.registry.settings.SavedText;
-import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.file.CommandName;
+import dev.catamaran.tool.upgrade.port.StepFailedException;
 import dev.catamaran.tool.upgrade.process.CommandProcess.Input;
 import dev.catamaran.tool.upgrade.process.CommandProcess.Output;
 import java.io.ByteArrayOutputStream;

@@ -2,8 +2,8 @@ package dev.catamaran.tool.upgrade.process;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.catamaran.tool.upgrade.StepFailedException;
-import dev.catamaran.tool.upgrade.Ticker;
+import dev.catamaran.tool.upgrade.port.StepFailedException;
+import dev.catamaran.tool.upgrade.port.Ticker;
 import dev.catamaran.tool.upgrade.process.CommandProcess.Input;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -2,8 +2,8 @@ package dev.catamaran.tool.upgrade.report;
 
 import static dev.catamaran.tool.model.Html.escape;
 
-import dev.catamaran.tool.upgrade.JobProgress;
-import dev.catamaran.tool.upgrade.JobProgress.StepResult;
+import dev.catamaran.tool.upgrade.job.JobProgress;
+import dev.catamaran.tool.upgrade.job.JobProgress.StepResult;
 import dev.catamaran.tool.upgrade.watch.Event;
 import java.time.Instant;
 import java.time.ZoneOffset;

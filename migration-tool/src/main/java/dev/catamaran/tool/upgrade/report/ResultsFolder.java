@@ -1,7 +1,7 @@
 package dev.catamaran.tool.upgrade.report;
 
 import dev.catamaran.tool.companion.PrivateFile;
-import dev.catamaran.tool.upgrade.GitIgnore;
+import dev.catamaran.tool.upgrade.process.GitIgnore;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package dev.catamaran.tool.upgrade.report;
 
-import dev.catamaran.tool.upgrade.JobProgress;
-import dev.catamaran.tool.upgrade.Mark;
 import dev.catamaran.tool.upgrade.driver.Driver;
+import dev.catamaran.tool.upgrade.job.JobProgress;
+import dev.catamaran.tool.upgrade.job.Mark;
 import dev.catamaran.tool.upgrade.plan.Step;
 import dev.catamaran.tool.upgrade.watch.Event;
 import dev.catamaran.tool.upgrade.watch.Impact;
@@ -172,7 +172,10 @@ final class RunSummary {
             case RESTARTED, SECURED -> "check your applications.";
             case PAUSED, UNCONFIRMED -> "resume the job when you are ready.";
             case INTERRUPTED ->
-                    result.progress().current().map(Step::disturbsWrites).orElse(true)
+                    result.progress()
+                                    .current()
+                                    .map(one -> one.has(Step.Property.DISTURBS_WRITES))
+                                    .orElse(true)
                             ? "resume the job soon, since a server may be stopped."
                             : "resume the job when you are ready.";
             case REFUSED, FAILED, UNDONE ->

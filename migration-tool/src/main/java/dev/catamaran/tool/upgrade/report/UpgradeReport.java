@@ -3,11 +3,11 @@ package dev.catamaran.tool.upgrade.report;
 import static dev.catamaran.tool.model.Html.escape;
 import static java.util.stream.Collectors.joining;
 
-import dev.catamaran.tool.upgrade.Canary;
-import dev.catamaran.tool.upgrade.JobProgress;
-import dev.catamaran.tool.upgrade.JobProgress.StepResult;
 import dev.catamaran.tool.upgrade.driver.Driver;
+import dev.catamaran.tool.upgrade.job.JobProgress;
+import dev.catamaran.tool.upgrade.job.JobProgress.StepResult;
 import dev.catamaran.tool.upgrade.plan.Step;
+import dev.catamaran.tool.upgrade.port.Canary;
 import dev.catamaran.tool.upgrade.watch.Event;
 import java.time.Duration;
 import java.time.Instant;
@@ -76,7 +76,7 @@ public record UpgradeReport(
                     "Secured: every server has its new settings, and every check has passed.";
             case PAUSED -> "Paused before " + next + ".";
             case UNCONFIRMED ->
-                    progress.target().isEmpty()
+                    progress.spec().strategy().hasMembers()
                             ? "Paused in JRAFT: FINALIZED cannot be undone, and needs your"
                                     + " confirmation."
                             : "Paused before %s, which needs your confirmation: %s."
@@ -89,7 +89,7 @@ public record UpgradeReport(
     }
 
     private static String later(JobProgress job) {
-        return "Nacos " + (job.later().isEmpty() ? "2.x" : job.later());
+        return "Nacos " + (job.spec().to().isEmpty() ? "2.x" : job.spec().to());
     }
 
     private static String earlier(JobProgress job) {
@@ -99,20 +99,23 @@ public record UpgradeReport(
                         .filter(step -> step.kind() == Step.Kind.ROLL_BACK)
                         .map(Step::from)
                         .findFirst()
-                        .orElse(job.earlier());
+                        .orElse(job.spec().from());
         if (!release.isEmpty()) {
             return "Nacos " + release;
         }
-        return job.target().isEmpty() ? "Nacos 1.x" : "the earlier release";
+        return job.spec().strategy().hasMembers() ? "Nacos 1.x" : "the earlier release";
     }
 
     private String title() {
         JobProgress progress = result.progress();
-        if (progress.restarts()) {
-            return (progress.secures() ? "Securing of " : "Restart of ") + later(progress);
-        }
-        return (progress.rollback() ? "Rollback of the upgrade" : "Upgrade")
-                + " from %s to %s".formatted(earlier(progress), later(progress));
+        return switch (progress.spec().purpose()) {
+            case SECURE -> "Securing of " + later(progress);
+            case RESTART -> "Restart of " + later(progress);
+            case HANDOVER -> "Handover of " + later(progress);
+            case UPGRADE ->
+                    (progress.rollback() ? "Rollback of the upgrade" : "Upgrade")
+                            + " from %s to %s".formatted(earlier(progress), later(progress));
+        };
     }
 
     public List<String> summary() {
@@ -260,14 +263,7 @@ public record UpgradeReport(
         if (done.contains(Step.Kind.COMPANION) && !done.contains(Step.Kind.STOP_COMPANION)) {
             remains.add("The companion runs.");
         }
-        progress.paused().stream()
-                .filter(entry -> !progress.pausedSwitches().contains(entry))
-                .map(entry -> "The " + entry + " may still have its temporary value.")
-                .forEach(remains::add);
-        if (!progress.pausedSwitches().isEmpty()) {
-            String servers = String.join(", ", progress.pausedSwitches());
-            remains.add("The expiry checks of " + servers + " may still be paused.");
-        }
+        progress.holds().forEach(hold -> remains.add(hold.describe()));
         if (!done.isEmpty()) {
             remains.add(
                     "The config history has rows of the canaries, in the group "

@@ -1,25 +1,24 @@
 package dev.catamaran.tool.upgrade.restart;
 
-import dev.catamaran.tool.release.NacosReleases;
-import dev.catamaran.tool.upgrade.Mark;
-import dev.catamaran.tool.upgrade.Observer;
-import dev.catamaran.tool.upgrade.PlatformInspector;
-import dev.catamaran.tool.upgrade.StepFailedException;
-import dev.catamaran.tool.upgrade.TrafficControl;
-import dev.catamaran.tool.upgrade.TrafficControl.Access;
+import dev.catamaran.tool.release.Trait;
+import dev.catamaran.tool.upgrade.job.Mark;
+import dev.catamaran.tool.upgrade.observer.Observer;
 import dev.catamaran.tool.upgrade.plan.CheckText;
-import dev.catamaran.tool.upgrade.plan.ClusterState;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import dev.catamaran.tool.upgrade.plan.NodeState;
 import dev.catamaran.tool.upgrade.plan.Software;
+import dev.catamaran.tool.upgrade.port.PlatformInspector;
+import dev.catamaran.tool.upgrade.port.StepFailedException;
+import dev.catamaran.tool.upgrade.port.TrafficControl;
+import dev.catamaran.tool.upgrade.port.TrafficControl.Access;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Keeps clients away from a server that is about to stop, or cannot serve them correctly yet. */
-final class ClientAccess implements Hold {
+public final class ClientAccess implements Hold {
 
-    static final Hold HOLD = new ClientAccess();
+    public static final Hold HOLD = new ClientAccess();
 
     /** The check may lie days back. */
     static final Action REQUIRE_FILTER =
@@ -96,7 +95,7 @@ final class ClientAccess implements Hold {
         for (NodeState node : restart.facts().cluster().nodes()) {
             // the files of other releases have every write up to the stop
             if (!restart.barrier().restrict(node.address(), Access.READ_ONLY)
-                    && node.runsRelease(NacosReleases::keepsRecordsOnlyInMemory)) {
+                    && node.runsRelease(Trait.KEEPS_RECORDS_ONLY_IN_MEMORY)) {
                 new WriteRefusal(restart, node.address()).begin();
             }
         }
@@ -125,12 +124,6 @@ final class ClientAccess implements Hold {
     public boolean isInForce(Observer observer, PlatformInspector platform, NodeState node)
             throws IOException, InterruptedException {
         return platform.traffic().isRestricted(node.address());
-    }
-
-    /** Every release reads the platform, so the journal needs no entry. */
-    @Override
-    public List<String> adopt(ClusterState cluster, List<String> found, List<String> possible) {
-        return List.of();
     }
 
     @Override
@@ -168,7 +161,8 @@ final class ClientAccess implements Hold {
     /** The rules of a run that was killed in an outage would refuse this run's writes too. */
     private static void openAfterOutage(RunContext context)
             throws StepFailedException, InterruptedException {
-        if (context.observer().file().way().hasOutage() && context.job().has(Mark.STOPPED_AT)) {
+        if (context.observer().file().replacement().hasOutage()
+                && context.job().has(Mark.STOPPED_AT)) {
             for (String node : context.observer().state().where(one -> !one.runs(Software.NONE))) {
                 context.barrier().open(node);
             }

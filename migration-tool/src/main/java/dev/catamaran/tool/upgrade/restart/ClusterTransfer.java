@@ -2,15 +2,15 @@ package dev.catamaran.tool.upgrade.restart;
 
 import dev.catamaran.registry.convert.Conversion;
 import dev.catamaran.registry.digest.RegistryTable;
-import dev.catamaran.tool.release.NacosReleases;
-import dev.catamaran.tool.upgrade.Canary;
-import dev.catamaran.tool.upgrade.Mark;
-import dev.catamaran.tool.upgrade.Observer;
-import dev.catamaran.tool.upgrade.RunningJob;
-import dev.catamaran.tool.upgrade.Saved;
-import dev.catamaran.tool.upgrade.StepFailedException;
+import dev.catamaran.tool.release.Trait;
 import dev.catamaran.tool.upgrade.file.CommandName;
+import dev.catamaran.tool.upgrade.job.Mark;
+import dev.catamaran.tool.upgrade.job.RunningJob;
+import dev.catamaran.tool.upgrade.job.Saved;
+import dev.catamaran.tool.upgrade.observer.Observer;
 import dev.catamaran.tool.upgrade.plan.Baseline;
+import dev.catamaran.tool.upgrade.port.Canary;
+import dev.catamaran.tool.upgrade.port.StepFailedException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -185,7 +185,7 @@ final class ClusterTransfer {
     /** A release that cannot be read may be 1.x. */
     private static boolean mayReturnTo1x(Restart restart) throws IOException, InterruptedException {
         String release = restart.job().inspector().savedRelease(restart.node()).orElse("");
-        return !NacosReleases.is(release, NacosReleases::servesGrpc);
+        return !Trait.SERVES_GRPC.test(release);
     }
 
     private static Optional<String> lossIn1x(RegistryTable records) {

@@ -1,14 +1,14 @@
 package dev.catamaran.tool.upgrade.restart;
 
 import dev.catamaran.tool.live.Parallel;
-import dev.catamaran.tool.upgrade.ContentClient;
-import dev.catamaran.tool.upgrade.ContentClient.StoredConfig;
-import dev.catamaran.tool.upgrade.Mark;
-import dev.catamaran.tool.upgrade.Observer;
-import dev.catamaran.tool.upgrade.Saved;
-import dev.catamaran.tool.upgrade.StepFailedException;
+import dev.catamaran.tool.upgrade.job.Mark;
+import dev.catamaran.tool.upgrade.job.Saved;
+import dev.catamaran.tool.upgrade.observer.Observer;
 import dev.catamaran.tool.upgrade.plan.Baseline;
 import dev.catamaran.tool.upgrade.plan.Software;
+import dev.catamaran.tool.upgrade.port.ContentClient;
+import dev.catamaran.tool.upgrade.port.ContentClient.StoredConfig;
+import dev.catamaran.tool.upgrade.port.StepFailedException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -39,7 +39,8 @@ final class ConfigReads {
         ContentClient client = restart.cluster().content();
         for (String node : restart.facts().cluster().where(one -> !one.runs(Software.NONE))) {
             // a server that is restarted because it serves nothing must not empty the sample
-            if (!node.equals(restart.node()) || restart.observer().file().way().hasOutage()) {
+            if (!node.equals(restart.node())
+                    || restart.observer().file().replacement().hasOutage()) {
                 try {
                     List<StoredConfig> served = new ArrayList<>(client.sample(node));
                     served.removeAll(client.unserved(node, served));

@@ -2,17 +2,17 @@ package dev.catamaran.tool.upgrade.restart;
 
 import dev.catamaran.registry.records.InstanceKey;
 import dev.catamaran.registry.records.InstanceRecord;
-import dev.catamaran.tool.release.NacosReleases;
-import dev.catamaran.tool.upgrade.Mark;
-import dev.catamaran.tool.upgrade.Observer;
-import dev.catamaran.tool.upgrade.RestartClient;
-import dev.catamaran.tool.upgrade.StepFailedException;
-import dev.catamaran.tool.upgrade.TrafficControl;
+import dev.catamaran.tool.release.Trait;
 import dev.catamaran.tool.upgrade.gate.Gate;
 import dev.catamaran.tool.upgrade.gate.Watcher;
+import dev.catamaran.tool.upgrade.job.Mark;
+import dev.catamaran.tool.upgrade.observer.Observer;
 import dev.catamaran.tool.upgrade.plan.ClientMove;
 import dev.catamaran.tool.upgrade.plan.Edits;
 import dev.catamaran.tool.upgrade.plan.NodeState;
+import dev.catamaran.tool.upgrade.port.RestartClient;
+import dev.catamaran.tool.upgrade.port.StepFailedException;
+import dev.catamaran.tool.upgrade.port.TrafficControl;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -255,8 +255,11 @@ public final class ConnectionDrain {
         List<String> servers = nacosServers();
         guardEdits(servers);
         heldSinceMs = observer.nowMs();
-        hold.begin(servers);
-        finish();
+        try {
+            hold.begin(servers);
+        } finally {
+            finish();
+        }
     }
 
     private void awaitClients(List<String> servers)
@@ -349,7 +352,7 @@ public final class ConnectionDrain {
     }
 
     private static boolean expiresReplicas(NodeState node) {
-        return node.runsRelease(NacosReleases::keepsFirstClientRevision);
+        return node.runsRelease(Trait.KEEPS_FIRST_CLIENT_REVISION);
     }
 
     private Set<String> newConnectionsBesides(String server)

@@ -1,11 +1,11 @@
 package dev.catamaran.tool.upgrade.restart;
 
 import dev.catamaran.tool.live.nacos.ConfigClient;
-import dev.catamaran.tool.upgrade.Observer;
-import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.gate.ContentGate;
+import dev.catamaran.tool.upgrade.observer.Observer;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import dev.catamaran.tool.upgrade.plan.Software;
+import dev.catamaran.tool.upgrade.port.StepFailedException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package dev.catamaran.tool.upgrade.restart;
 
 import dev.catamaran.tool.derby.DerbySnapshot;
-import dev.catamaran.tool.upgrade.Mark;
-import dev.catamaran.tool.upgrade.Observer;
+import dev.catamaran.tool.upgrade.job.Mark;
+import dev.catamaran.tool.upgrade.observer.Observer;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
 import java.io.IOException;
 import java.util.List;

@@ -3,17 +3,17 @@ package dev.catamaran.tool.upgrade.restart;
 import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.registry.records.ServiceEntry;
 import dev.catamaran.registry.records.ServiceRecord;
-import dev.catamaran.tool.release.NacosReleases;
-import dev.catamaran.tool.upgrade.ClusterReader;
-import dev.catamaran.tool.upgrade.Mark;
-import dev.catamaran.tool.upgrade.Observer;
-import dev.catamaran.tool.upgrade.RunningJob;
-import dev.catamaran.tool.upgrade.StepFailedException;
+import dev.catamaran.tool.release.Trait;
 import dev.catamaran.tool.upgrade.gate.Gate;
+import dev.catamaran.tool.upgrade.job.Mark;
+import dev.catamaran.tool.upgrade.job.RunningJob;
+import dev.catamaran.tool.upgrade.observer.Observer;
 import dev.catamaran.tool.upgrade.plan.Baseline;
 import dev.catamaran.tool.upgrade.plan.NodeState;
 import dev.catamaran.tool.upgrade.plan.RecordChanges;
 import dev.catamaran.tool.upgrade.plan.Stores;
+import dev.catamaran.tool.upgrade.port.ClusterReader;
+import dev.catamaran.tool.upgrade.port.StepFailedException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -53,7 +53,7 @@ public record DoubleWrite(Observer observer) {
             if (node.release().isEmpty()) {
                 throw new IOException(node.address() + ": " + String.join("; ", node.problems()));
             }
-            if (node.runsRelease(NacosReleases::reportsDoubleWrite)) {
+            if (node.runsRelease(Trait.REPORTS_DOUBLE_WRITE)) {
                 stores.put(node.address(), client().stores(node.address()));
             }
         }

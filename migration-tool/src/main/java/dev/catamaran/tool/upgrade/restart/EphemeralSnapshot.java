@@ -2,12 +2,12 @@ package dev.catamaran.tool.upgrade.restart;
 
 import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.registry.records.ServiceKey;
-import dev.catamaran.tool.upgrade.Mark;
-import dev.catamaran.tool.upgrade.Observer;
-import dev.catamaran.tool.upgrade.RestartClient;
-import dev.catamaran.tool.upgrade.Saved;
-import dev.catamaran.tool.upgrade.StepFailedException;
+import dev.catamaran.tool.upgrade.job.Mark;
+import dev.catamaran.tool.upgrade.job.Saved;
+import dev.catamaran.tool.upgrade.observer.Observer;
 import dev.catamaran.tool.upgrade.plan.Inventory;
+import dev.catamaran.tool.upgrade.port.RestartClient;
+import dev.catamaran.tool.upgrade.port.StepFailedException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,14 +1,15 @@
 package dev.catamaran.tool.upgrade.restart;
 
-import dev.catamaran.tool.upgrade.Mark;
-import dev.catamaran.tool.upgrade.Observer;
-import dev.catamaran.tool.upgrade.PlatformInspector;
-import dev.catamaran.tool.upgrade.RunningJob;
-import dev.catamaran.tool.upgrade.StepFailedException;
-import dev.catamaran.tool.upgrade.Timers;
+import dev.catamaran.tool.upgrade.barrier.Timers;
+import dev.catamaran.tool.upgrade.job.Mark;
+import dev.catamaran.tool.upgrade.job.RunningJob;
+import dev.catamaran.tool.upgrade.observer.Observer;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
+import dev.catamaran.tool.upgrade.plan.Held;
 import dev.catamaran.tool.upgrade.plan.NodeState;
 import dev.catamaran.tool.upgrade.plan.Software;
+import dev.catamaran.tool.upgrade.port.PlatformInspector;
+import dev.catamaran.tool.upgrade.port.StepFailedException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,7 +22,7 @@ import java.util.Optional;
  * comes or goes. A pause is recorded before it begins, so that any later run of the job ends it,
  * and timers end it if no run does. Checks that the operator has turned off are left alone.
  */
-record ExpiryPause(Observer observer, RunningJob job, Timers timers) {
+public record ExpiryPause(Observer observer, RunningJob job, Timers timers) {
 
     /** Short, because a run that is ending waits for it. */
     private static final Duration RESTORE_LIMIT = Duration.ofSeconds(20);
@@ -32,8 +33,7 @@ record ExpiryPause(Observer observer, RunningJob job, Timers timers) {
     /** Within this time, every live instance sends a heartbeat to its new owner. */
     private static final Duration HEARTBEAT_TIMEOUT = Duration.ofSeconds(15);
 
-    /** Stands in the job's list of paused servers for the switch that the cluster stores. */
-    private static final String CLUSTER = "the cluster";
+    private static final Held STORED = new Held.StoredChecks();
 
     /**
      * Pauses all nodes by the stored switch, the only one that reaches a server while it starts. A
@@ -88,7 +88,7 @@ record ExpiryPause(Observer observer, RunningJob job, Timers timers) {
     static final Action RESUME_AND_WATCH =
             Action.always("resume-and-watch-expiry", restart -> restart.pause().endAndWatch());
 
-    static final Hold HOLD =
+    public static final Hold HOLD =
             new Hold() {
                 @Override
                 public String name() {
@@ -116,14 +116,18 @@ record ExpiryPause(Observer observer, RunningJob job, Timers timers) {
                  * Some releases do not show a stored switch, so 2.x and 3.x always count as paused.
                  */
                 @Override
-                public List<String> adopt(
+                public List<Held> adopt(
                         ClusterState cluster, List<String> found, List<String> possible) {
                     return possible.stream()
                             .filter(
                                     one ->
                                             found.contains(one)
                                                     || cluster.node(one).runsNacos2OrLater())
-                            .map(one -> cluster.node(one).runs(Software.NACOS_1) ? one : CLUSTER)
+                            .map(
+                                    one ->
+                                            cluster.node(one).runs(Software.NACOS_1)
+                                                    ? new Held.Checks(one)
+                                                    : STORED)
                             .distinct()
                             .toList();
                 }
@@ -163,7 +167,7 @@ record ExpiryPause(Observer observer, RunningJob job, Timers timers) {
                     server + " to pause its expiry checks",
                     () -> {
                         if (observer.cluster().checksAreOn(server)) {
-                            job.update(progress -> progress.withPaused(server, true));
+                            job.setHeld(new Held.Checks(server), true);
                             timers.guardChecks(List.of(server), false);
                             job.cluster().setChecks(server, false);
                             observer.say("paused the expiry checks of " + server);
@@ -200,10 +204,10 @@ record ExpiryPause(Observer observer, RunningJob job, Timers timers) {
     private List<String> pauseCluster() throws IOException {
         List<String> nodes = answering();
         if (observer.cluster().checksAreOn(nodes.get(0))) {
-            job.update(progress -> progress.withPaused(CLUSTER, true));
+            job.setHeld(STORED, true);
             guard();
             job.cluster().storeChecks(nodes.get(0), false);
-            observer.say("paused the expiry checks of " + CLUSTER);
+            observer.say("paused the expiry checks of the cluster");
         }
         if (isOnForCluster()) {
             setInMemory(nodes, false);
@@ -241,17 +245,16 @@ record ExpiryPause(Observer observer, RunningJob job, Timers timers) {
     }
 
     private boolean isOnForCluster() {
-        return paused().contains(CLUSTER);
+        return job.progress().holds().contains(STORED);
     }
 
+    /** The servers that are paused in their memory alone. */
     private List<String> paused() {
-        return job.progress().pausedSwitches().stream()
-                .filter(entry -> !entry.startsWith(PushHold.PREFIX))
-                .toList();
+        return job.holds(Held.Checks.class).stream().map(Held.Checks::server).toList();
     }
 
     boolean isOn() {
-        return !paused().isEmpty();
+        return job.progress().pausesChecks();
     }
 
     private void endAndWatch() throws IOException, StepFailedException, InterruptedException {
@@ -265,37 +268,45 @@ record ExpiryPause(Observer observer, RunningJob job, Timers timers) {
     /** Restores every server that can be reached, and fails if one is left. */
     void end() throws IOException, StepFailedException, InterruptedException {
         timers.stopRenewals();
-        List<String> paused = paused();
+        List<Held> resumed = new ArrayList<>();
         List<String> left = new ArrayList<>();
-        for (String server : paused) {
-            if (!observer.poll(
-                            server + " to resume its checks", RESTORE_LIMIT, () -> resume(server))
+        for (String server : paused()) {
+            if (observer.poll(server + " to resume its checks", RESTORE_LIMIT, () -> resume(server))
                     .isEmpty()) {
+                resumed.add(new Held.Checks(server));
+            } else {
                 left.add(server);
             }
         }
-        if (!paused.isEmpty() && left.isEmpty()) {
+        if (isOnForCluster()) {
+            if (observer.poll(
+                            "the cluster to resume its checks", RESTORE_LIMIT, this::resumeCluster)
+                    .isEmpty()) {
+                resumed.add(STORED);
+            } else {
+                left.add("the cluster");
+            }
+        }
+        if (isOn() && left.isEmpty()) {
             timers.cancelChecks();
         }
+
         // only now, so that a broken journal keeps no server paused
-        for (String server : paused) {
-            job.update(progress -> progress.withPaused(server, left.contains(server)));
+        for (Held held : resumed) {
+            job.setHeld(held, false);
         }
         if (!left.isEmpty()) {
             throw new StepFailedException(
                     "the expiry checks of %s may still be paused. Timers resume them within five minutes. So does the next run, or %s"
                             .formatted(
                                     String.join(", ", left),
-                                    left.contains(CLUSTER)
+                                    isOnForCluster()
                                             ? "setting Nacos's switch check to true"
                                             : "a restart of the server"));
         }
     }
 
     private List<String> resume(String server) throws IOException {
-        if (server.equals(CLUSTER)) {
-            return resumeCluster();
-        }
         Software software = observer.cluster().node(server).software();
         if (software != Software.CATAMARAN && software != Software.NACOS_2) {
             job.cluster().setChecks(server, true);
@@ -305,14 +316,14 @@ record ExpiryPause(Observer observer, RunningJob job, Timers timers) {
     }
 
     private List<String> resumeCluster() throws IOException {
-        if (paused().size() < job.progress().pausedSwitches().size()) {
+        if (!job.holds(Held.Pushes.class).isEmpty()) {
             // a server stores all the switches in its memory
             return List.of("storing a switch now could hold the pushes for good");
         }
         List<String> nodes = answering();
         job.cluster().storeChecks(nodes.get(0), true);
         setInMemory(nodes, true);
-        observer.say("resumed the expiry checks of " + CLUSTER);
+        observer.say("resumed the expiry checks of the cluster");
         return List.of();
     }
 

@@ -1,12 +1,14 @@
 package dev.catamaran.tool.upgrade.restart;
 
-import dev.catamaran.tool.upgrade.Observer;
-import dev.catamaran.tool.upgrade.PlatformInspector;
-import dev.catamaran.tool.upgrade.StepFailedException;
+import dev.catamaran.tool.upgrade.observer.Observer;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
+import dev.catamaran.tool.upgrade.plan.Held;
 import dev.catamaran.tool.upgrade.plan.NodeState;
+import dev.catamaran.tool.upgrade.port.PlatformInspector;
+import dev.catamaran.tool.upgrade.port.StepFailedException;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Something that the driver pauses, closes or changes for a while. Its class also has the actions
@@ -45,10 +47,18 @@ public interface Hold {
      * @param found the servers at which the other job has left it
      * @param possible the servers at which it may have done so, although they do not show it
      */
-    List<String> adopt(ClusterState cluster, List<String> found, List<String> possible);
+    default List<Held> adopt(ClusterState cluster, List<String> found, List<String> possible) {
+        return List.of();
+    }
+
+    /** The same for a hold whose former value the other job has written into the cluster's lock. */
+    default Optional<Held> adopt(String formerValue) {
+        return Optional.empty();
+    }
 
     /** Takes the part that must last across steps, before a step. */
-    default void take(RunContext context) throws IOException, InterruptedException {}
+    default void take(RunContext context)
+            throws IOException, StepFailedException, InterruptedException {}
 
     /** Releases as much as is safe on this occasion. It needs no more than taking the hold did. */
     void release(RunContext context, Occasion occasion)

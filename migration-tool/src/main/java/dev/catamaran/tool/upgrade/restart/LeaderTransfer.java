@@ -1,12 +1,13 @@
 package dev.catamaran.tool.upgrade.restart;
 
-import dev.catamaran.tool.upgrade.Mark;
-import dev.catamaran.tool.upgrade.Observer;
-import dev.catamaran.tool.upgrade.StepFailedException;
-import dev.catamaran.tool.upgrade.TrafficControl;
+import dev.catamaran.tool.upgrade.job.Mark;
+import dev.catamaran.tool.upgrade.observer.Observer;
 import dev.catamaran.tool.upgrade.plan.ClientMove;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
 import dev.catamaran.tool.upgrade.plan.Software;
+import dev.catamaran.tool.upgrade.plan.Step;
+import dev.catamaran.tool.upgrade.port.StepFailedException;
+import dev.catamaran.tool.upgrade.port.TrafficControl;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -80,7 +81,9 @@ record LeaderTransfer(Restart restart, Map<String, String> successors) {
     static LeaderTransfer plan(Restart restart, ClusterState cluster) {
         Map<String, String> successors = new TreeMap<>();
         List<String> order =
-                restart.step().swapsForward() ? restart.job().inspector().rollOrder() : List.of();
+                restart.step().has(Step.Property.UPGRADES_NACOS)
+                        ? restart.job().inspector().rollOrder()
+                        : List.of();
         Optional<String> release =
                 cluster.nextLeaderAfter(restart.node())
                         .map(oldest -> cluster.node(oldest).version());

@@ -1,8 +1,8 @@
 package dev.catamaran.tool.upgrade.restart;
 
-import dev.catamaran.tool.release.NacosReleases;
-import dev.catamaran.tool.upgrade.Observer;
+import dev.catamaran.tool.release.Trait;
 import dev.catamaran.tool.upgrade.file.CommandName;
+import dev.catamaran.tool.upgrade.observer.Observer;
 import dev.catamaran.tool.upgrade.plan.NodeState;
 import dev.catamaran.tool.upgrade.plan.Software;
 import dev.catamaran.tool.upgrade.plan.Step;
@@ -71,12 +71,10 @@ record ManagedServer(
     }
 
     private static Software softwareOf(String release) {
-        if (NacosReleases.is(release, NacosReleases::isNacos3)) {
+        if (Trait.NACOS_3.test(release)) {
             return Software.NACOS_3;
         }
-        return NacosReleases.is(release, NacosReleases::servesGrpc)
-                ? Software.NACOS_2
-                : Software.NACOS_1;
+        return Trait.SERVES_GRPC.test(release) ? Software.NACOS_2 : Software.NACOS_1;
     }
 
     boolean is(Software wanted) {

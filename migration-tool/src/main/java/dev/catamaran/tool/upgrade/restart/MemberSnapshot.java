@@ -1,12 +1,12 @@
 package dev.catamaran.tool.upgrade.restart;
 
-import dev.catamaran.tool.release.NacosReleases;
-import dev.catamaran.tool.upgrade.Canary;
-import dev.catamaran.tool.upgrade.Observer;
-import dev.catamaran.tool.upgrade.RunningJob;
-import dev.catamaran.tool.upgrade.StepFailedException;
+import dev.catamaran.tool.release.Trait;
 import dev.catamaran.tool.upgrade.file.CommandName;
+import dev.catamaran.tool.upgrade.job.RunningJob;
+import dev.catamaran.tool.upgrade.observer.Observer;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
+import dev.catamaran.tool.upgrade.port.Canary;
+import dev.catamaran.tool.upgrade.port.StepFailedException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -41,7 +41,7 @@ final class MemberSnapshot {
         for (String server : restart.facts().nacos1Peers()) {
             if (cluster.node(server)
                     .release()
-                    .map(NacosReleases::keepsRecordsInJRaft)
+                    .map(Trait.KEEPS_RECORDS_IN_JRAFT::test)
                     .orElse(true)) {
                 takeSnapshots(restart, server, () -> Optional.of(server));
             }

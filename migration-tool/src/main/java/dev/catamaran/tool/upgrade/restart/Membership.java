@@ -1,14 +1,14 @@
 package dev.catamaran.tool.upgrade.restart;
 
-import dev.catamaran.tool.upgrade.ClientBarrier;
-import dev.catamaran.tool.upgrade.Mark;
-import dev.catamaran.tool.upgrade.Observer;
-import dev.catamaran.tool.upgrade.RestartClient;
-import dev.catamaran.tool.upgrade.StepFailedException;
-import dev.catamaran.tool.upgrade.TrafficControl.Access;
+import dev.catamaran.tool.upgrade.barrier.ClientBarrier;
+import dev.catamaran.tool.upgrade.job.Mark;
+import dev.catamaran.tool.upgrade.observer.Observer;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
 import dev.catamaran.tool.upgrade.plan.NodeState;
 import dev.catamaran.tool.upgrade.plan.Software;
+import dev.catamaran.tool.upgrade.port.RestartClient;
+import dev.catamaran.tool.upgrade.port.StepFailedException;
+import dev.catamaran.tool.upgrade.port.TrafficControl.Access;
 import dev.catamaran.tool.upgrade.settings.TemporarySetting;
 import java.io.IOException;
 import java.time.Duration;

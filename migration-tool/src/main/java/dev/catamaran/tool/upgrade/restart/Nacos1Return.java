@@ -1,8 +1,8 @@
 package dev.catamaran.tool.upgrade.restart;
 
-import dev.catamaran.tool.release.NacosReleases;
-import dev.catamaran.tool.upgrade.StepFailedException;
-import dev.catamaran.tool.upgrade.TrafficControl.Access;
+import dev.catamaran.tool.release.Trait;
+import dev.catamaran.tool.upgrade.port.StepFailedException;
+import dev.catamaran.tool.upgrade.port.TrafficControl.Access;
 import java.io.IOException;
 import java.util.List;
 
@@ -23,7 +23,7 @@ record Nacos1Return(Restart restart, String node) {
         restart.pause().begin(List.of(node));
         WriteRefusal refusal = new WriteRefusal(restart, node);
         boolean refuses =
-                restart.cluster().node(node).runsRelease(NacosReleases::changesRaftAfterStart)
+                restart.cluster().node(node).runsRelease(Trait.CHANGES_RAFT_AFTER_START)
                         && refusal.begin();
         restart.barrier().restrict(node, Access.PEERS);
         if (refuses) {

@@ -1,7 +1,7 @@
 package dev.catamaran.tool.upgrade.restart;
 
-import dev.catamaran.tool.upgrade.Mark;
-import dev.catamaran.tool.upgrade.RunningJob;
+import dev.catamaran.tool.upgrade.job.Mark;
+import dev.catamaran.tool.upgrade.job.RunningJob;
 
 /** Measures the planned time without any server, also across a kill of the driver. */
 public final class Outage {

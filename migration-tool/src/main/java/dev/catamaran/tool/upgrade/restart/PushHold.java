@@ -1,14 +1,15 @@
 package dev.catamaran.tool.upgrade.restart;
 
-import dev.catamaran.tool.upgrade.Observer;
-import dev.catamaran.tool.upgrade.PlatformInspector;
-import dev.catamaran.tool.upgrade.RestartClient;
-import dev.catamaran.tool.upgrade.RunningJob;
-import dev.catamaran.tool.upgrade.StepFailedException;
-import dev.catamaran.tool.upgrade.TrafficControl;
+import dev.catamaran.tool.upgrade.job.RunningJob;
+import dev.catamaran.tool.upgrade.observer.Observer;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
+import dev.catamaran.tool.upgrade.plan.Held;
 import dev.catamaran.tool.upgrade.plan.NodeState;
 import dev.catamaran.tool.upgrade.plan.Software;
+import dev.catamaran.tool.upgrade.port.PlatformInspector;
+import dev.catamaran.tool.upgrade.port.RestartClient;
+import dev.catamaran.tool.upgrade.port.StepFailedException;
+import dev.catamaran.tool.upgrade.port.TrafficControl;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,14 +20,11 @@ import java.util.List;
  * every consumer keeps its last list. A hold that stayed would stop service discovery, so it is
  * recorded first, and each node is told to end it by itself.
  */
-record PushHold(Observer observer, RunningJob job, TrafficControl traffic) {
-
-    /** Begins this class's entries in {@link JobProgress#paused}. */
-    static final String PREFIX = "pushes of ";
+public record PushHold(Observer observer, RunningJob job, TrafficControl traffic) {
 
     private static final Duration LIMIT = Duration.ofSeconds(10);
 
-    static final Hold HOLD =
+    public static final Hold HOLD =
             new Hold() {
                 @Override
                 public String name() {
@@ -52,9 +50,9 @@ record PushHold(Observer observer, RunningJob job, TrafficControl traffic) {
                 }
 
                 @Override
-                public List<String> adopt(
+                public List<Held> adopt(
                         ClusterState cluster, List<String> found, List<String> possible) {
-                    return found.stream().map(PREFIX::concat).toList();
+                    return found.stream().<Held>map(Held.Pushes::new).toList();
                 }
 
                 /** A hold must last only seconds, so every occasion ends it. */
@@ -71,10 +69,7 @@ record PushHold(Observer observer, RunningJob job, TrafficControl traffic) {
 
     /** The servers whose pushes this job may be holding. */
     List<String> servers() {
-        return job.progress().paused().stream()
-                .filter(entry -> entry.startsWith(PREFIX))
-                .map(entry -> entry.substring(PREFIX.length()))
-                .toList();
+        return job.holds(Held.Pushes.class).stream().map(Held.Pushes::server).toList();
     }
 
     /** Returns false, and holds nothing, if a node cannot end the hold by itself. */
@@ -88,7 +83,7 @@ record PushHold(Observer observer, RunningJob job, TrafficControl traffic) {
                     end();
                     return false;
                 }
-                job.update(progress -> progress.withPaused(PREFIX + server, true));
+                job.setHeld(new Held.Pushes(server), true);
             }
         }
         for (String server : servers()) {
@@ -143,7 +138,7 @@ record PushHold(Observer observer, RunningJob job, TrafficControl traffic) {
             } catch (IOException e) {
                 // the timer then sets a switch that is already on
             }
-            job.update(progress -> progress.withPaused(PREFIX + server, false));
+            job.setHeld(new Held.Pushes(server), false);
         }
         if (!problems.isEmpty()) {
             throw new StepFailedException(

@@ -2,11 +2,11 @@ package dev.catamaran.tool.upgrade.restart;
 
 import static java.util.function.Predicate.not;
 
-import dev.catamaran.tool.release.NacosReleases;
-import dev.catamaran.tool.upgrade.Observer;
-import dev.catamaran.tool.upgrade.RunningJob;
-import dev.catamaran.tool.upgrade.StepFailedException;
+import dev.catamaran.tool.release.Trait;
+import dev.catamaran.tool.upgrade.job.RunningJob;
+import dev.catamaran.tool.upgrade.observer.Observer;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
+import dev.catamaran.tool.upgrade.port.StepFailedException;
 import java.time.Duration;
 import java.util.List;
 
@@ -59,7 +59,7 @@ public final class RaftSnapshots {
                 cluster.where(
                         peer ->
                                 !peer.address().equals(restart.node())
-                                        && peer.runsRelease(not(NacosReleases::reads1xStore)));
+                                        && peer.runsRelease(not(Trait.READS_1X_STORE)));
         List<String> callers = cluster.where(server -> server.release().isPresent());
         Observer.Action calls =
                 () -> {

@@ -1,10 +1,10 @@
 package dev.catamaran.tool.upgrade.restart;
 
 import dev.catamaran.tool.companion.SecurityNotes;
-import dev.catamaran.tool.upgrade.Mark;
-import dev.catamaran.tool.upgrade.Observer;
-import dev.catamaran.tool.upgrade.PlatformInspector;
-import dev.catamaran.tool.upgrade.StepFailedException;
+import dev.catamaran.tool.upgrade.job.Mark;
+import dev.catamaran.tool.upgrade.observer.Observer;
+import dev.catamaran.tool.upgrade.port.PlatformInspector;
+import dev.catamaran.tool.upgrade.port.StepFailedException;
 import dev.catamaran.tool.upgrade.watch.Expectation;
 import java.io.IOException;
 import java.time.Duration;
@@ -92,7 +92,7 @@ final class Readiness {
                                             .formatted(restart.node(), other));
                         }
                     }
-                    if (!problems.isEmpty() && restart.job().progress().restarts()) {
+                    if (!problems.isEmpty() && restart.job().spec().keepsRelease()) {
                         problems.add(
                                 "Put the old secret back, or disable authentication. To lock"
                                         + " applications out until they log in again, add --accept "

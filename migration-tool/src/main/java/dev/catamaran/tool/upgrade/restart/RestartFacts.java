@@ -33,6 +33,8 @@ record RestartFacts(
     /** What may hold for the installation or the job. */
     enum Condition {
         PACKET_FILTER,
+        /** Catamaran members stand in between the two releases. */
+        MEMBERS,
         /** All servers of the cluster are replaced at once. */
         OFFLINE,
         /** The address of a stopped server refuses connections. That of a container vanishes. */
@@ -74,6 +76,6 @@ record RestartFacts(
     }
 
     boolean stopsLastNacos1() {
-        return step.isStaged() && leaving.is(Software.NACOS_1) && nacos1Peers().isEmpty();
+        return has(Condition.MEMBERS) && leaving.is(Software.NACOS_1) && nacos1Peers().isEmpty();
     }
 }

@@ -8,7 +8,7 @@ import static dev.catamaran.tool.upgrade.restart.RestartFacts.Purpose.UNDO;
 import static dev.catamaran.tool.upgrade.restart.RestartFacts.Purpose.UPGRADE;
 import static java.util.function.Predicate.not;
 
-import dev.catamaran.tool.release.NacosReleases;
+import dev.catamaran.tool.release.Trait;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.plan.NodeState;
 import dev.catamaran.tool.upgrade.plan.Software;
@@ -84,9 +84,9 @@ final class RestartPlan {
         addIf(upgradesToMember && routesConfigs, ConfigRouting.RELOAD_COMPANION);
         catchUp();
         admit();
-        addIf(!step.isStaged() && !facts.is(Purpose.RESTART), DoubleWrite.KEEP_CLOSED);
+        addIf(!facts.has(Condition.MEMBERS) && !facts.is(Purpose.RESTART), DoubleWrite.KEEP_CLOSED);
         addIf(
-                !step.isStaged() && facts.leaving().is(Software.NACOS_3) && goesBack(),
+                !facts.has(Condition.MEMBERS) && facts.leaving().is(Software.NACOS_3) && goesBack(),
                 DefaultNamespace.CARRY_BACK);
         add(facts.is(UNDO) ? ExpiryPause.RESUME : ExpiryPause.RESUME_AND_WATCH);
         if (!involvesNacos1()) {
@@ -111,10 +111,12 @@ final class RestartPlan {
         boolean isMember = facts.leaving().isMember();
         boolean careful = !facts.is(UNDO);
         boolean storesSwitchesInOwnGroup =
-                facts.cluster().node(facts.node()).runsRelease(not(NacosReleases::reads1xStore));
+                facts.cluster().node(facts.node()).runsRelease(not(Trait.READS_1X_STORE));
 
         addIf(
-                careful && !step.isStaged() && !facts.has(Condition.STOPPED_ADDRESS_REFUSES),
+                careful
+                        && !facts.has(Condition.MEMBERS)
+                        && !facts.has(Condition.STOPPED_ADDRESS_REFUSES),
                 RaftSnapshots.RECONNECT);
         add(ClientAccess.CLOSE_BEFORE_STOP);
         addIf(facts.has(CONFIGS), CatchUp.NOTE_CONFIGS);
@@ -126,8 +128,7 @@ final class RestartPlan {
                                 .where(
                                         node ->
                                                 !node.runsRelease(
-                                                        NacosReleases
-                                                                ::takesPersistentWritesOverGrpc))
+                                                        Trait.TAKES_PERSISTENT_WRITES_OVER_GRPC))
                                 .isEmpty(),
                 LeaderTransfer.WITH_CLIENTS);
         add(goesBack() ? ConnectionDrain.TRY_MOVE_CLIENTS : ConnectionDrain.MOVE_CLIENTS);
@@ -149,7 +150,7 @@ final class RestartPlan {
     /** Whether this server takes persistent writes only over HTTP, and another also over gRPC. */
     private boolean clientsWillChangeToGrpcWrites() {
         Predicate<NodeState> overHttp =
-                node -> node.runsRelease(not(NacosReleases::takesPersistentWritesOverGrpc));
+                node -> node.runsRelease(not(Trait.TAKES_PERSISTENT_WRITES_OVER_GRPC));
         return overHttp.test(facts.cluster().node(facts.node()))
                 && !facts.cluster().where(not(overHttp)).isEmpty();
     }
@@ -161,8 +162,12 @@ final class RestartPlan {
             addIf(
                     facts.coming().isMember(),
                     Action.command(CommandName.PREPARE_RETURN, Stage.STOPPED));
-        } else if (step.isStaged()) {
-            step.whileStopped().forEach(command -> add(Action.command(command, Stage.STOPPED)));
+        } else if (facts.has(Condition.MEMBERS)) {
+            List<CommandName> commands = step.kind().commands();
+            commands.subList(
+                            commands.indexOf(facts.leaving().stop()) + 1,
+                            commands.indexOf(facts.coming().start()))
+                    .forEach(command -> add(Action.command(command, Stage.STOPPED)));
         } else {
             addIf(facts.is(UPGRADE), Action.command(CommandName.PREPARE_NEW, Stage.STOPPED));
         }
@@ -221,7 +226,7 @@ final class RestartPlan {
         boolean keepsTokens =
                 facts.is(Purpose.RESTART)
                         ? !facts.has(Condition.NEW_TOKEN_SECRET)
-                        : facts.is(UPGRADE) && !step.isStaged();
+                        : facts.is(UPGRADE) && !facts.has(Condition.MEMBERS);
 
         addIf(keepsTokens, Readiness.REQUIRE_TOKENS);
         addIf(!goesBack(), Readiness.REQUIRE_FINGERPRINT);

@@ -2,20 +2,20 @@ package dev.catamaran.tool.upgrade.restart;
 
 import dev.catamaran.judgement.Phase;
 import dev.catamaran.tool.companion.SecurityNotes;
-import dev.catamaran.tool.upgrade.JobProgress;
-import dev.catamaran.tool.upgrade.Mark;
-import dev.catamaran.tool.upgrade.Observer;
-import dev.catamaran.tool.upgrade.RunningJob;
-import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
-import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.gate.Gate;
 import dev.catamaran.tool.upgrade.gate.Watcher;
+import dev.catamaran.tool.upgrade.job.JobProgress;
+import dev.catamaran.tool.upgrade.job.JobSpec;
+import dev.catamaran.tool.upgrade.job.Mark;
+import dev.catamaran.tool.upgrade.job.RunningJob;
+import dev.catamaran.tool.upgrade.observer.Observer;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
 import dev.catamaran.tool.upgrade.plan.NodeState;
 import dev.catamaran.tool.upgrade.plan.Software;
 import dev.catamaran.tool.upgrade.plan.Step;
+import dev.catamaran.tool.upgrade.port.StepFailedException;
 import dev.catamaran.tool.upgrade.restart.RestartFacts.Condition;
 import dev.catamaran.tool.upgrade.restart.RestartFacts.Purpose;
 import dev.catamaran.tool.upgrade.watch.Expectation;
@@ -119,7 +119,7 @@ public final class RestartStep {
     }
 
     private boolean isOffline() {
-        return observer.file().way() == Way.OFFLINE;
+        return observer.file().replacement().stopsCluster();
     }
 
     /** The first node stands for all in the journal. Actions get one that answers, if any does. */
@@ -163,7 +163,7 @@ public final class RestartStep {
         if (job.has(Mark.UNDOING)) {
             return Purpose.UNDO;
         }
-        if (job.progress().restarts()) {
+        if (job.spec().keepsRelease()) {
             return Purpose.RESTART;
         }
         return job.progress().rollback() ? Purpose.ROLLBACK : Purpose.UPGRADE;
@@ -196,7 +196,10 @@ public final class RestartStep {
                         ? one -> !done.contains(one.address())
                         : leaving().runs();
         List<String> order =
-                new ArrayList<>(job.step().isOfRoll() ? job.inspector().rollOrder() : List.of());
+                new ArrayList<>(
+                        job.step().has(Step.Property.IN_ROLL)
+                                ? job.inspector().rollOrder()
+                                : List.of());
         if (purpose() == Purpose.ROLLBACK) {
             Collections.reverse(order);
         }
@@ -209,7 +212,7 @@ public final class RestartStep {
             gate.takeBaseline();
         }
         if (node.isPresent()) {
-            if (job.step().swapsForward()) {
+            if (job.step().has(Step.Property.UPGRADES_NACOS)) {
                 job.set(Mark.FROM, cluster.node(node.get()).version());
             }
             job.set(Mark.NODE, node.get());
@@ -294,7 +297,7 @@ public final class RestartStep {
     private void beginAnew(String node) throws IOException {
         job.forgetCommands(node);
         job.clear(Mark.ANSWERED, Mark.STOPPED_AT, Mark.OUTAGE, Mark.FAILED);
-        job.clear(Mark.LAST_WRITE, Mark.CANNOT_RETURN_RECORDS, Mark.RECORDS_COMPARED);
+        job.clear(Mark.LAST_WRITE, Mark.RECORDS_COMPARED);
     }
 
     /** Uses only marks that every release has written, so it also resumes their jobs. */
@@ -317,14 +320,13 @@ public final class RestartStep {
                 condition ->
                         !switch (condition) {
                             case PACKET_FILTER -> file.packetFilter();
+                            case MEMBERS -> job.spec().strategy().hasMembers();
                             case OFFLINE -> isOffline();
                             case STOPPED_ADDRESS_REFUSES -> job.inspector().refusesWhileStopped();
                             case CONFIGS -> file.hasConfigs();
                             case COMPANION -> file.companion().isPresent();
                             case MYSQL -> job.usesMysql();
-                            case OTHER_DATABASE ->
-                                    job.progress().steps().stream()
-                                            .anyMatch(step -> step.kind() == Step.Kind.EXPORT);
+                            case OTHER_DATABASE -> job.spec().database() == JobSpec.Database.OTHER;
                             case NEW_TOKEN_SECRET -> gate.accepts(SecurityNotes.SECRET_CHANGED);
                             case TARGET_STARTED -> undoesStart || job.has(Mark.TARGET_STARTED);
                             case TARGET_SERVED -> job.has(Mark.UNDO_KEEPS_WRITES);

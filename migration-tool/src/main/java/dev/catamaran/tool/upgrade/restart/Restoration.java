@@ -1,15 +1,15 @@
 package dev.catamaran.tool.upgrade.restart;
 
 import dev.catamaran.judgement.Phase;
-import dev.catamaran.tool.release.NacosReleases;
-import dev.catamaran.tool.upgrade.Mark;
-import dev.catamaran.tool.upgrade.Observer;
-import dev.catamaran.tool.upgrade.RunningJob;
-import dev.catamaran.tool.upgrade.StepFailedException;
-import dev.catamaran.tool.upgrade.TrafficControl;
+import dev.catamaran.tool.release.Trait;
 import dev.catamaran.tool.upgrade.file.CommandName;
+import dev.catamaran.tool.upgrade.job.Mark;
+import dev.catamaran.tool.upgrade.job.RunningJob;
+import dev.catamaran.tool.upgrade.observer.Observer;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
 import dev.catamaran.tool.upgrade.plan.Software;
+import dev.catamaran.tool.upgrade.port.StepFailedException;
+import dev.catamaran.tool.upgrade.port.TrafficControl;
 import dev.catamaran.tool.upgrade.watch.Expectation;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -95,7 +95,7 @@ record Restoration(Restart restart, Observer observer, RunningJob job, List<Stri
         // beside a server of 1.3, they keep the old raft
         boolean changesRaft =
                 observer.state().nodes().stream()
-                        .allMatch(node -> node.runsRelease(NacosReleases::changesRaftAfterStart));
+                        .allMatch(node -> node.runsRelease(Trait.CHANGES_RAFT_AFTER_START));
         for (String server : changesRaft ? nodes : List.<String>of()) {
             observer.await(
                     server + " to leave its old raft",

@@ -1,11 +1,11 @@
 package dev.catamaran.tool.upgrade.restart;
 
-import dev.catamaran.tool.upgrade.ClientBarrier;
-import dev.catamaran.tool.upgrade.Observer;
-import dev.catamaran.tool.upgrade.RunningJob;
-import dev.catamaran.tool.upgrade.Timers;
+import dev.catamaran.tool.upgrade.barrier.ClientBarrier;
+import dev.catamaran.tool.upgrade.barrier.Timers;
 import dev.catamaran.tool.upgrade.gate.Gate;
 import dev.catamaran.tool.upgrade.gate.Watcher;
+import dev.catamaran.tool.upgrade.job.RunningJob;
+import dev.catamaran.tool.upgrade.observer.Observer;
 import dev.catamaran.tool.upgrade.settings.TemporarySettings;
 
 /** What the actions and holds of one run work with. */

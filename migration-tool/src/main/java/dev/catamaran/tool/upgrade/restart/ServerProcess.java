@@ -1,12 +1,12 @@
 package dev.catamaran.tool.upgrade.restart;
 
-import dev.catamaran.tool.upgrade.Mark;
-import dev.catamaran.tool.upgrade.Observer;
-import dev.catamaran.tool.upgrade.RunningJob;
-import dev.catamaran.tool.upgrade.StepFailedException;
 import dev.catamaran.tool.upgrade.file.CommandName;
+import dev.catamaran.tool.upgrade.job.Mark;
+import dev.catamaran.tool.upgrade.job.RunningJob;
+import dev.catamaran.tool.upgrade.observer.Observer;
 import dev.catamaran.tool.upgrade.plan.NodeState;
 import dev.catamaran.tool.upgrade.plan.Software;
+import dev.catamaran.tool.upgrade.port.StepFailedException;
 import java.io.IOException;
 import java.util.List;
 

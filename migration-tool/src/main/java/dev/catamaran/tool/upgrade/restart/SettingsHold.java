@@ -1,27 +1,27 @@
 package dev.catamaran.tool.upgrade.restart;
 
-import dev.catamaran.tool.upgrade.JobProgress;
-import dev.catamaran.tool.upgrade.Observer;
-import dev.catamaran.tool.upgrade.PlatformInspector;
-import dev.catamaran.tool.upgrade.StepFailedException;
-import dev.catamaran.tool.upgrade.file.Way;
+import dev.catamaran.tool.upgrade.job.JobProgress;
+import dev.catamaran.tool.upgrade.observer.Observer;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
+import dev.catamaran.tool.upgrade.plan.Held;
 import dev.catamaran.tool.upgrade.plan.NodeState;
 import dev.catamaran.tool.upgrade.plan.Step;
+import dev.catamaran.tool.upgrade.port.PlatformInspector;
+import dev.catamaran.tool.upgrade.port.StepFailedException;
 import dev.catamaran.tool.upgrade.settings.ConfigReloaders;
 import dev.catamaran.tool.upgrade.settings.TemporarySetting;
 import dev.catamaran.tool.upgrade.settings.TemporarySettings;
 import java.io.IOException;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The driver's changes beside running servers: temporary settings, config reloaders and the
- * warm-up. A setting's former value is always Nacos's default, since the driver leaves the
- * operator's alone.
+ * warm-up.
  */
-final class SettingsHold implements Hold {
+public final class SettingsHold implements Hold {
 
-    static final Hold HOLD = new SettingsHold();
+    public static final Hold HOLD = new SettingsHold();
 
     /** The peers would otherwise need four failed reports to count the server as down. */
     static final Action LOWER_THRESHOLD =
@@ -58,22 +58,22 @@ final class SettingsHold implements Hold {
     }
 
     @Override
-    public List<String> adopt(ClusterState cluster, List<String> found, List<String> possible) {
+    public List<Held> adopt(ClusterState cluster, List<String> found, List<String> possible) {
         return possible.stream()
                 .filter(address -> cluster.node(address).release().isPresent())
-                .flatMap(address -> TemporarySettings.entriesOf(address).stream())
+                .<Held>flatMap(
+                        address ->
+                                Stream.of(TemporarySetting.values())
+                                        .map(setting -> setting.heldAt(address)))
                 .toList();
     }
 
     @Override
     public void take(RunContext context) throws IOException, InterruptedException {
         Observer observer = context.observer();
-        if (observer.file().way() == Way.ROLLING) {
-            context.settings()
-                    .raiseExpiryTimes(observer.state(), context.job().progress().target());
-            if (context.job().progress().current().filter(Step::crossesTo3x).isPresent()) {
-                reloaders(context).keepRunning(observer.state());
-            }
+        context.settings().raiseExpiryTimes(observer.state(), context.job().spec().to());
+        if (context.job().progress().current().filter(Step::crossesTo3x).isPresent()) {
+            reloaders(context).keepRunning(observer.state());
         }
     }
 
@@ -98,11 +98,11 @@ final class SettingsHold implements Hold {
         restoreExpiryTimes(context);
         JobProgress job = context.job().progress();
         if (occasion == Occasion.CALM
-                && context.observer().file().way() == Way.ROLLING
+                && context.observer().file().replacement().mixesReleases()
                 && job.steps().stream().anyMatch(Step::crossesTo3x)) {
             reloaders(context).adjustTo(context.observer().state());
         }
-        if (job.current().isEmpty() && !job.rollback() && !job.restarts()) {
+        if (job.current().isEmpty() && !job.rollback() && !job.spec().keepsRelease()) {
             context.settings().removeWarmup(context.observer().addresses());
         }
     }
@@ -121,9 +121,6 @@ final class SettingsHold implements Hold {
         } catch (IOException | StepFailedException e) {
             context.observer()
                     .warn("check your weights and offline flags in a minute: " + e.getMessage());
-            new Holds(List.of(PushHold.HOLD))
-                    .tryRelease(context, Occasion.FAILURE)
-                    .forEach(context.observer()::warn);
         }
         settings.restore(TemporarySetting.CLIENT_EXPIRY);
         settings.restore(TemporarySetting.EDIT_EXPIRY);

@@ -1,20 +1,20 @@
 package dev.catamaran.tool.upgrade.restart;
 
 import dev.catamaran.registry.digest.RegistryTable;
-import dev.catamaran.tool.release.NacosReleases;
-import dev.catamaran.tool.upgrade.Canary;
-import dev.catamaran.tool.upgrade.Mark;
-import dev.catamaran.tool.upgrade.Observer;
-import dev.catamaran.tool.upgrade.RunningJob;
-import dev.catamaran.tool.upgrade.StepFailedException;
+import dev.catamaran.tool.release.Trait;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.gate.ContentGate;
 import dev.catamaran.tool.upgrade.gate.Gate;
+import dev.catamaran.tool.upgrade.job.Mark;
+import dev.catamaran.tool.upgrade.job.RunningJob;
 import dev.catamaran.tool.upgrade.node.StartupProgress;
+import dev.catamaran.tool.upgrade.observer.Observer;
 import dev.catamaran.tool.upgrade.plan.Baseline;
 import dev.catamaran.tool.upgrade.plan.Inventory;
 import dev.catamaran.tool.upgrade.plan.RecordChanges;
 import dev.catamaran.tool.upgrade.plan.Step;
+import dev.catamaran.tool.upgrade.port.Canary;
+import dev.catamaran.tool.upgrade.port.StepFailedException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -35,7 +35,6 @@ final class SingleServerData {
                     + " stopped server's data";
 
     /** The exit code of a Catamaran that does not know an action of {@code upgrade home}. */
-    private static final int WRONG_USAGE = 2;
 
     /**
      * The canary is among the server's last writes, so it shows whether the files have returned.
@@ -66,8 +65,7 @@ final class SingleServerData {
                     .reading(Mark.RECORDS_SAVED, Mark.LOST_CONTENT);
 
     static final Action RETURN_RECORDS =
-            Action.unlessStarted(CommandName.RETURN_RECORDS.key(), SingleServerData::returnRecords)
-                    .writing(Mark.CANNOT_RETURN_RECORDS);
+            Action.unlessStarted(CommandName.RETURN_RECORDS.key(), SingleServerData::returnRecords);
 
     /** A target that has never answered over HTTP may still have taken writes over gRPC. */
     static final Action TRY_RETURN_RECORDS =
@@ -88,7 +86,8 @@ final class SingleServerData {
     static boolean wasUpgraded(RunningJob job) {
         return job.step().kind() == Step.Kind.RETURN
                 && (job.progress().done().isEmpty()
-                        || job.progress().steps().stream().anyMatch(Step::swapsForward));
+                        || job.progress().steps().stream()
+                                .anyMatch(one -> one.has(Step.Property.UPGRADES_NACOS)));
     }
 
     private static void saveRecords(RunningJob job, String node, Inventory now) throws IOException {
@@ -175,18 +174,8 @@ final class SingleServerData {
     private static void returnRecords(Restart restart)
             throws IOException, StepFailedException, InterruptedException {
         // the old server may have taken newer writes since
-        if (restart.job().hasBegun(CommandName.START_OLD, restart.node())
-                || restart.job().has(Mark.CANNOT_RETURN_RECORDS)) {
-            return;
-        }
-        try {
+        if (!restart.job().hasBegun(CommandName.START_OLD, restart.node())) {
             restart.once(CommandName.RETURN_RECORDS);
-        } catch (StepFailedException.CommandFailed failed) {
-            if (failed.exitCode() != WRONG_USAGE) {
-                throw failed;
-            }
-            restart.warn("the node has an earlier Catamaran, which cannot return records");
-            restart.job().set(Mark.CANNOT_RETURN_RECORDS);
         }
     }
 
@@ -200,7 +189,7 @@ final class SingleServerData {
             return;
         }
         boolean startsEmpty =
-                observer.cluster().node(node).runsRelease(NacosReleases::keepsRecordsOnlyInMemory);
+                observer.cluster().node(node).runsRelease(Trait.KEEPS_RECORDS_ONLY_IN_MEMORY);
         Optional<String> lastWrite = job.mark(Mark.LAST_WRITE);
         Observer.Check returned =
                 () ->
@@ -255,7 +244,7 @@ final class SingleServerData {
             throws IOException, StepFailedException, InterruptedException {
         String node = restart.node();
         String release = restart.cluster().node(node).version();
-        restart.job().update(progress -> progress.withReleases(release, restart.step().to()));
+        restart.job().update(progress -> progress.with(progress.spec().withFrom(release)));
         Observer.Action remove = () -> restart.cluster().remove(node, Canary.LOCK);
         restart.job().perform("the old lock to be removed", remove);
     }

@@ -1,15 +1,15 @@
 package dev.catamaran.tool.upgrade.restart;
 
-import dev.catamaran.tool.release.NacosReleases;
-import dev.catamaran.tool.upgrade.Mark;
-import dev.catamaran.tool.upgrade.Observer;
-import dev.catamaran.tool.upgrade.RunningJob;
-import dev.catamaran.tool.upgrade.StepFailedException;
+import dev.catamaran.tool.release.Trait;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.gate.Gate;
+import dev.catamaran.tool.upgrade.job.Mark;
+import dev.catamaran.tool.upgrade.job.RunningJob;
+import dev.catamaran.tool.upgrade.observer.Observer;
 import dev.catamaran.tool.upgrade.plan.Software;
 import dev.catamaran.tool.upgrade.plan.Step;
 import dev.catamaran.tool.upgrade.plan.UndoPlan;
+import dev.catamaran.tool.upgrade.port.StepFailedException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -41,7 +41,7 @@ final class UndoGuard {
             throws IOException, StepFailedException, InterruptedException {
         Step step = job.step();
         Optional<String> obstacle =
-                step.isStaged()
+                job.spec().strategy().hasMembers()
                         ? UndoPlan.obstacle(
                                 observer.state(), node, ManagedServer.later(step).software())
                         : UndoPlan.obstacleToSwap(
@@ -64,7 +64,7 @@ final class UndoGuard {
         Optional<String> why = Optional.empty();
         if (job.hasBegun(old.start(), restart.node())) {
             return;
-        } else if (restart.step().isStaged()) {
+        } else if (job.spec().strategy().hasMembers()) {
             why =
                     UndoPlan.whyNoReturn(
                                     restart.step(),
@@ -101,7 +101,7 @@ final class UndoGuard {
                             "the member list of " + peer,
                             Duration.ofSeconds(30),
                             () -> observer.cluster().swaps().listedRelease(peer, node));
-            if (NacosReleases.is(listed, NacosReleases::isNacos3)) {
+            if (Trait.NACOS_3.test(listed)) {
                 return true;
             }
         }

@@ -1,6 +1,6 @@
 package dev.catamaran.tool.upgrade.settings;
 
-import dev.catamaran.tool.release.NacosReleases;
+import dev.catamaran.tool.release.Trait;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
 import dev.catamaran.tool.upgrade.plan.NodeState;
 import java.io.IOException;
@@ -29,8 +29,7 @@ public final class ConfigReloaders {
         for (String address : cluster.where(ConfigReloaders::runsNacos2)) {
             String obstacle = switchAt(address, true);
             if (!obstacle.isEmpty()) {
-                boolean scans =
-                        cluster.node(address).runsRelease(NacosReleases::scansForConfigChanges);
+                boolean scans = cluster.node(address).runsRelease(Trait.SCANS_FOR_CONFIG_CHANGES);
                 warn.accept(
                         ("while the driver is not running, %s will take up to %s to see the changes"
                                         + " that Nacos 3.x makes to the default namespace's configs"
@@ -54,7 +53,7 @@ public final class ConfigReloaders {
     }
 
     private static boolean runsNacos2(NodeState node) {
-        return node.runsRelease(release -> !NacosReleases.isNacos3(release));
+        return node.runsRelease(release -> !Trait.NACOS_3.test(release));
     }
 
     /** Returns what has prevented the change, or an empty text. */

@@ -1,6 +1,8 @@
 package dev.catamaran.tool.upgrade.settings;
 
+import dev.catamaran.tool.upgrade.plan.Held;
 import java.time.Duration;
+import java.util.stream.Stream;
 
 /** A key of {@code application.properties} that Nacos rereads while it runs. */
 public enum TemporarySetting {
@@ -42,5 +44,14 @@ public enum TemporarySetting {
         this.defaultValue = defaultValue;
         this.lease = lease;
         this.costWithout = costWithout;
+    }
+
+    public static TemporarySetting withKey(String key) {
+        return Stream.of(values()).filter(one -> one.key.equals(key)).findFirst().orElseThrow();
+    }
+
+    /** The former value is always Nacos's default, since the driver leaves the operator's alone. */
+    public Held.Setting heldAt(String server) {
+        return new Held.Setting(key, server, defaultValue);
     }
 }

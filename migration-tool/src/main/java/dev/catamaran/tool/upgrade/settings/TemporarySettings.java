@@ -1,7 +1,8 @@
 package dev.catamaran.tool.upgrade.settings;
 
-import dev.catamaran.tool.release.NacosReleases;
+import dev.catamaran.tool.release.Trait;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
+import dev.catamaran.tool.upgrade.plan.Held;
 import dev.catamaran.tool.upgrade.plan.NodeState;
 import dev.catamaran.tool.upgrade.settings.SettingsControl.Result;
 import java.io.IOException;
@@ -11,7 +12,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * The temporary settings of one run. Each is journaled before it is set, so that a later run can
@@ -19,22 +19,19 @@ import java.util.stream.Stream;
  */
 public final class TemporarySettings {
 
-    /** Begins this class's entries in the journal. */
-    public static final String PREFIX = "setting ";
-
     private static final String ANY_SERVER = "any server";
 
     /** The job's durable list of what it must restore. */
     public interface Journal {
-        List<String> toRestore();
+        <T extends Held> List<T> holds(Class<T> kind);
 
-        void setToRestore(String entry, boolean listed) throws IOException;
+        void setHeld(Held hold, boolean isHeld) throws IOException;
     }
 
     private final SettingsControl control;
     private final Journal journal;
     private final Consumer<String> log;
-    private final Set<String> tried = new HashSet<>();
+    private final Set<Held> tried = new HashSet<>();
 
     private final Set<String> notes = new HashSet<>();
 
@@ -44,21 +41,11 @@ public final class TemporarySettings {
         this.log = log;
     }
 
-    private static String entry(TemporarySetting setting, String address) {
-        return PREFIX + setting.key + " at " + address;
-    }
-
-    /** The journal's entries for a server that may have any temporary value. */
-    public static List<String> entriesOf(String address) {
-        return Stream.of(TemporarySetting.values()).map(one -> entry(one, address)).toList();
-    }
-
     /** The servers that may have the temporary value. */
     public List<String> serversWith(TemporarySetting setting) {
-        String prefix = entry(setting, "");
-        return journal.toRestore().stream()
-                .filter(entry -> entry.startsWith(prefix))
-                .map(entry -> entry.substring(prefix.length()))
+        return journal.holds(Held.Setting.class).stream()
+                .filter(held -> held.key().equals(setting.key))
+                .map(Held.Setting::server)
                 .toList();
     }
 
@@ -73,7 +60,7 @@ public final class TemporarySettings {
     }
 
     private static List<TemporarySetting> expiryTimesOf(NodeState node, String target) {
-        if (node.runsRelease(NacosReleases::keepsFirstClientRevision)) {
+        if (node.runsRelease(Trait.KEEPS_FIRST_CLIENT_REVISION)) {
             return List.of(TemporarySetting.EDIT_EXPIRY, TemporarySetting.CLIENT_EXPIRY);
         }
         return node.runsBefore(target) ? List.of(TemporarySetting.EDIT_EXPIRY) : List.of();
@@ -88,7 +75,7 @@ public final class TemporarySettings {
             List<TemporarySetting> needed =
                     new ArrayList<>(
                             node.runsNacos2OrLater() ? expiryTimesOf(node, target) : List.of());
-            if (node.runsRelease(NacosReleases::rereadsFailureThreshold)) {
+            if (node.runsRelease(Trait.REREADS_FAILURE_THRESHOLD)) {
                 needed.add(TemporarySetting.FAILURE_THRESHOLD);
             }
             String where = control.equals(SettingsControl.NONE) ? ANY_SERVER : node.address();
@@ -112,9 +99,9 @@ public final class TemporarySettings {
             throws IOException, InterruptedException {
         for (NodeState peer : cluster.nodes()) {
             if (!peer.address().equals(stopping)
-                    && peer.runsRelease(NacosReleases::rereadsFailureThreshold)) {
+                    && peer.runsRelease(Trait.REREADS_FAILURE_THRESHOLD)) {
                 // an earlier lease may have run out
-                tried.remove(entry(TemporarySetting.FAILURE_THRESHOLD, peer.address()));
+                tried.remove(TemporarySetting.FAILURE_THRESHOLD.heldAt(peer.address()));
                 apply(TemporarySetting.FAILURE_THRESHOLD, peer);
             }
         }
@@ -122,7 +109,7 @@ public final class TemporarySettings {
 
     private void apply(TemporarySetting setting, NodeState node)
             throws IOException, InterruptedException {
-        String entry = entry(setting, node.address());
+        Held entry = setting.heldAt(node.address());
         if (!tried.add(entry)) {
             return;
         }
@@ -130,8 +117,8 @@ public final class TemporarySettings {
             noteCost(setting, ANY_SERVER, Result.UNSUPPORTED.reason);
             return;
         }
-        boolean wasListed = journal.toRestore().contains(entry);
-        journal.setToRestore(entry, true);
+        boolean wasListed = serversWith(setting).contains(node.address());
+        journal.setHeld(entry, true);
         Result result;
         try {
             result = control.set(node.address(), setting, true);
@@ -146,7 +133,7 @@ public final class TemporarySettings {
                             .formatted(setting.key, setting.value, node.address()));
         } else if (result != Result.UNCONFIRMED || node.runsNacos2OrLater()) {
             noteCost(setting, node.address(), result.reason);
-            journal.setToRestore(entry, wasListed || result == Result.UNCONFIRMED);
+            journal.setHeld(entry, wasListed || result == Result.UNCONFIRMED);
         }
     }
 
@@ -170,7 +157,7 @@ public final class TemporarySettings {
                 if (result == Result.NOT_WRITABLE) {
                     throw new IOException(result.reason);
                 }
-                forget(entry(setting, address));
+                forget(setting, address);
             } catch (IOException e) {
                 log.accept(
                         "  warning: %s may keep %s=%d until this job's next run or its own restart: %s"
@@ -182,14 +169,14 @@ public final class TemporarySettings {
     /** Notes that a server's temporary settings have ended with its process. */
     public void serverStopped(String address) throws IOException {
         for (TemporarySetting setting : TemporarySetting.values()) {
-            forget(entry(setting, address));
+            forget(setting, address);
         }
     }
 
-    private void forget(String entry) throws IOException {
-        tried.remove(entry);
-        if (journal.toRestore().contains(entry)) {
-            journal.setToRestore(entry, false);
+    private void forget(TemporarySetting setting, String address) throws IOException {
+        tried.remove(setting.heldAt(address));
+        if (serversWith(setting).contains(address)) {
+            journal.setHeld(setting.heldAt(address), false);
         }
     }
 

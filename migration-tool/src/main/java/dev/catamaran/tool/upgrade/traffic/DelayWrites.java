@@ -2,7 +2,6 @@ package dev.catamaran.tool.upgrade.traffic;
 
 import dev.catamaran.tool.upgrade.callers.AccessLog;
 import dev.catamaran.tool.upgrade.callers.LoggedCall;
-import dev.catamaran.tool.upgrade.file.Way;
 import java.util.List;
 
 /** Chooses the key {@code delay-writes} of a new file. */
@@ -14,9 +13,9 @@ public final class DelayWrites {
     private DelayWrites() {}
 
     /** The file's lines for the callers in these nodes' access logs. */
-    public static String setting(Way way, List<String> nodes, AccessLog.Source logs)
+    public static String setting(List<String> nodes, AccessLog.Source logs)
             throws InterruptedException {
-        return way == Way.SINGLE
+        return nodes.size() == 1
                 ? ""
                 : setting(AccessLog.read(nodes, logs, System::currentTimeMillis, line -> {}));
     }

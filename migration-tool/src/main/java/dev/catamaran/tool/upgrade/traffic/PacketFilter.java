@@ -5,10 +5,10 @@ import static java.util.stream.Collectors.joining;
 import dev.catamaran.tool.live.HostNames;
 import dev.catamaran.tool.live.Parallel;
 import dev.catamaran.tool.model.Member;
-import dev.catamaran.tool.upgrade.TrafficControl;
-import dev.catamaran.tool.upgrade.TrafficControl.Access;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
 import dev.catamaran.tool.upgrade.plan.Finding;
+import dev.catamaran.tool.upgrade.port.TrafficControl;
+import dev.catamaran.tool.upgrade.port.TrafficControl.Access;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
@@ -208,7 +208,7 @@ public final class PacketFilter implements TrafficControl {
         variables.put("pid", network.get().pid());
         variables.put("name", "catamaran_" + server.port() + rules.suffix());
         InetAddress ip = nodes.resolve(address);
-        variables.put("address", file.way().hasOutage() ? "" : ip.getHostAddress());
+        variables.put("address", file.replacement().hasOutage() ? "" : ip.getHostAddress());
         Probes probes = network.get().probes();
         variables.put("kubelet", probes.node());
         variables.put(
@@ -310,7 +310,7 @@ public final class PacketFilter implements TrafficControl {
 
     /** What applications notice of the delay of writes, or of its absence. */
     public static List<String> describeDelay(UpgradeFile file, boolean delays) {
-        if (file.way().hasOutage()) {
+        if (file.replacement().hasOutage()) {
             return List.of();
         }
         return List.of(

@@ -1,8 +1,8 @@
 package dev.catamaran.tool.upgrade.traffic;
 
 import dev.catamaran.tool.model.Member;
-import dev.catamaran.tool.upgrade.TrafficControl;
-import dev.catamaran.tool.upgrade.TrafficControl.Timer;
+import dev.catamaran.tool.upgrade.port.TrafficControl;
+import dev.catamaran.tool.upgrade.port.TrafficControl.Timer;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;

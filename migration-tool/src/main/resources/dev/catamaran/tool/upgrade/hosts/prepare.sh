@@ -55,15 +55,8 @@ settings() {
         sockets 0A | awk 'NR == 1 { one = $1 !~ /^0+:/ } END { print (one ? "address" : "all") }' | as_user tee "$dir/listen" >/dev/null
     fi
     as_user env JAVA_HOME="$java" HOME="$dir" CATAMARAN_OLD_ENVIRON="$environ" CATAMARAN_OLD_UNIT="$unit" \
-        CATAMARAN_VIA_FOLDERS="${via_folders:-}" "$dir/catamaran/bin/catamaran" upgrade settings "$home" \
+        "$dir/catamaran/bin/catamaran" upgrade settings "$home" \
         ${pid:+--pid "$pid"} ${offline:+--offline} --nacos "$nacos2" --address "$address" --save "$dir/settings.json" "$@"
-}
-
-# settings_via RELEASES OPTION...: also looks for the server's plugins in the releases that a roll passes.
-settings_via() {
-    local release via_folders=''
-    for release in $1; do via_folders+=$dir/nacos-$release$'\n'; done
-    settings "${@:2}"
 }
 
 # secret_seed keep|replace: takes the seed from standard input, and prints the one that is saved.
@@ -114,13 +107,9 @@ back_up() {
 
 # prove LEAST-JAVA OPTION REPLAY-OPTION
 prove() {
-    local runtime help
+    local runtime
     runtime=$(java_for "$1")
     if is_in_place && [[ $runtime = "$dir"/* ]]; then as_user cp -rfT "$java" "$home/java-17"; fi
-    # the Catamaran of a job that an earlier version began lacks these options, and takes no line of reads
-    help=$(catamaran upgrade prove --help </dev/null)
-    [[ $help = *"$2"* ]] || set -- "$1" '' "$3"
-    [[ $help = *"$3"* ]] || { read -r _; set -- "$1" "$2" ''; }
     catamaran upgrade prove "$home" --nacos "$nacos2" --address "$address" --java-home "$runtime" \
         --work-dir "$dir/trial" ${2:+"$2"} ${3:+"$3"}
 }

@@ -72,8 +72,7 @@ class UpgradeCommandTest {
 
         assertThat(run("upgrade", "init", compose, "--image=a:1")).isEqualTo(2);
         assertThat(said.toString()).contains("--to-image");
-        assertThat(run("upgrade", "init", compose, "--image=a:1", "--nacos2-image=b:2"))
-                .isEqualTo(2);
+        assertThat(run("upgrade", "init", compose, "--image=a:1", "--to-image=b:2")).isEqualTo(2);
         assertThat(said.toString()).contains("none.yaml is not a file");
     }
 
@@ -94,7 +93,7 @@ class UpgradeCommandTest {
                         "--out=" + file,
                         "--ssh=ops",
                         "--ssh-config=" + sshConfig,
-                        "--nacos2=" + folder.resolve("none.tar.gz"));
+                        "--to=" + folder.resolve("none.tar.gz"));
 
         assertThat(exit).isEqualTo(3);
         assertThat(said.toString())

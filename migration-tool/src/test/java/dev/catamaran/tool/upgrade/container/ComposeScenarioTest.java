@@ -1,10 +1,10 @@
 package dev.catamaran.tool.upgrade.container;
 
+import dev.catamaran.tool.release.Strategy;
 import dev.catamaran.tool.upgrade.Scenario;
 import dev.catamaran.tool.upgrade.ScenarioContract;
 import dev.catamaran.tool.upgrade.ScenarioRun;
 import dev.catamaran.tool.upgrade.Setup;
-import dev.catamaran.tool.upgrade.file.Way;
 
 class ComposeScenarioTest extends ScenarioContract {
 
@@ -20,7 +20,7 @@ class ComposeScenarioTest extends ScenarioContract {
 
     @Override
     protected int sampleSize(Scenario scenario) {
-        return scenario.way() == Way.OFFLINE ? 1 : 2;
+        return scenario.way() == Strategy.OFFLINE ? 1 : 2;
     }
 
     @Override

@@ -9,7 +9,6 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import dev.catamaran.tool.companion.AuthSecretSeed;
 import dev.catamaran.tool.companion.ImageVariables;
 import dev.catamaran.tool.model.Member;
-import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.node.StartupProgress;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import java.nio.file.Files;
@@ -231,11 +230,11 @@ class ContainerSettingsTest {
         for (String version : List.of("1.4.2", "2.2.3", "3.0.0")) {
             container.version = version;
             assertThatIOException()
-                    .isThrownBy(() -> ReleaseImages.require(container.nacosVersion(), Way.STAGED))
+                    .isThrownBy(() -> ReleaseImages.require(container.nacosVersion(), true))
                     .withMessageContaining(version);
         }
         container.version = "2.5.1";
-        assertThat(ReleaseImages.require(container.nacosVersion(), Way.STAGED)).isEqualTo("2.5.1");
+        assertThat(ReleaseImages.require(container.nacosVersion(), true)).isEqualTo("2.5.1");
     }
 
     @ParameterizedTest

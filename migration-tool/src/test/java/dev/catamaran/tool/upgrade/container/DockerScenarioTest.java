@@ -2,12 +2,12 @@ package dev.catamaran.tool.upgrade.container;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.catamaran.tool.release.Strategy;
 import dev.catamaran.tool.upgrade.Scenario;
 import dev.catamaran.tool.upgrade.ScenarioContract;
 import dev.catamaran.tool.upgrade.ScenarioRun;
 import dev.catamaran.tool.upgrade.Setup;
 import dev.catamaran.tool.upgrade.driver.Driver;
-import dev.catamaran.tool.upgrade.file.Way;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
@@ -27,7 +27,7 @@ class DockerScenarioTest extends ScenarioContract {
 
     @Override
     protected int sampleSize(Scenario scenario) {
-        return scenario.way() == Way.OFFLINE ? 1 : 2;
+        return scenario.way() == Strategy.OFFLINE ? 1 : 2;
     }
 
     @Override
@@ -59,7 +59,7 @@ class DockerScenarioTest extends ScenarioContract {
     void aRollbackRemovesTheTrialOfAKilledDriver() throws Exception {
         survivesKillAfter(
                 "prove-nacos2 nacos0: docker start #1",
-                Way.STAGED,
+                Strategy.STAGED,
                 Scenario.Direction.FORWARD,
                 true);
     }

@@ -3,14 +3,15 @@ package dev.catamaran.tool.upgrade.container;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.catamaran.tool.live.HostNames;
-import dev.catamaran.tool.upgrade.Platform;
 import dev.catamaran.tool.upgrade.ScenarioRun;
 import dev.catamaran.tool.upgrade.Setup;
+import dev.catamaran.tool.upgrade.Setup.Server;
 import dev.catamaran.tool.upgrade.compose.ComposePlatform;
 import dev.catamaran.tool.upgrade.docker.DockerPlatform;
 import dev.catamaran.tool.upgrade.platform.CommandTranslator;
 import dev.catamaran.tool.upgrade.platform.PlatformContext;
 import dev.catamaran.tool.upgrade.platform.ServerControl;
+import dev.catamaran.tool.upgrade.port.Platform;
 import dev.catamaran.tool.upgrade.process.ProgramRunner;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -3,10 +3,12 @@ package dev.catamaran.tool.upgrade.container;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.catamaran.tool.release.Strategy;
+import dev.catamaran.tool.release.ToolRelease;
 import dev.catamaran.tool.upgrade.ScenarioRun;
 import dev.catamaran.tool.upgrade.Setup;
 import dev.catamaran.tool.upgrade.SimulatedLog;
-import dev.catamaran.tool.upgrade.file.Way;
+import dev.catamaran.tool.upgrade.file.CommonKeys;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.List;
@@ -52,9 +54,7 @@ public record FakeImages(ScenarioRun run, int port) {
                 + IntStream.range(0, run.scenario().nodes())
                         .mapToObj(n -> "- " + node.replace("#", "" + n) + "\n")
                         .collect(Collectors.joining())
-                + run.scenario()
-                        .way()
-                        .settings("nacos-companion:" + port, "/nacos", List.of())
+                + CommonKeys.text(run.scenario().way(), "nacos-companion:" + port, "/nacos")
                         .replace("soak: 10m", "soak: 1m")
                         .replace("start: 5m", "start: 1m");
     }
@@ -78,8 +78,8 @@ public record FakeImages(ScenarioRun run, int port) {
         if (script.contains("catamaran-releases")) {
             return data.listKept().getBytes(UTF_8);
         }
-        if (script.contains("upgrade home --help")) {
-            return "rebuild-logs".getBytes(UTF_8);
+        if (script.contains("catamaran --version")) {
+            return ToolRelease.title().getBytes(UTF_8);
         }
         if (Stream.of(
                         "locale -a",
@@ -96,7 +96,7 @@ public record FakeImages(ScenarioRun run, int port) {
         FakeContainer container = new FakeContainer();
         container.version = release(image);
         container.options.add("-Dserver.port=" + port);
-        container.options.add("-Dnacos.standalone=" + (run.scenario().way() == Way.SINGLE));
+        container.options.add("-Dnacos.standalone=" + (run.scenario().way() == Strategy.SINGLE));
         if (run.scenario().usesMysql()) {
             container.variables.put("SPRING_DATASOURCE_PLATFORM", "mysql");
         } else if (run.scenario().nodes() > 1) {

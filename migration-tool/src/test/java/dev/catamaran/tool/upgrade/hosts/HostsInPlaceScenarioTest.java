@@ -1,8 +1,8 @@
 package dev.catamaran.tool.upgrade.hosts;
 
+import dev.catamaran.tool.release.Strategy;
 import dev.catamaran.tool.upgrade.Faults.Kind;
 import dev.catamaran.tool.upgrade.Scenario.Direction;
-import dev.catamaran.tool.upgrade.file.Way;
 import org.junit.jupiter.api.Test;
 
 class HostsInPlaceScenarioTest extends HostsScenarios {
@@ -23,7 +23,7 @@ class HostsInPlaceScenarioTest extends HostsScenarios {
                 Kind.KILL_SCRIPT,
                 "stop-catamaran 127.0.0.1: 127.0.0.1 stop-catamaran #1",
                 1,
-                Way.STAGED,
+                Strategy.STAGED,
                 Direction.UNDO,
                 false);
     }

@@ -1,10 +1,10 @@
 package dev.catamaran.tool.upgrade.hosts;
 
+import dev.catamaran.tool.release.Strategy;
 import dev.catamaran.tool.upgrade.Scenario;
 import dev.catamaran.tool.upgrade.ScenarioContract;
 import dev.catamaran.tool.upgrade.ScenarioRun;
 import dev.catamaran.tool.upgrade.Setup;
-import dev.catamaran.tool.upgrade.file.Way;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -47,7 +47,7 @@ abstract class HostsScenarios extends ScenarioContract {
     @Override
     protected int sampleSize(Scenario scenario) {
         return scenario.nodes() == 1
-                        || (scenario.way() == Way.ROLLING
+                        || (scenario.way() == Strategy.ROLLING
                                 && scenario.direction() == Scenario.Direction.ROLLBACK)
                 ? 1
                 : 0;

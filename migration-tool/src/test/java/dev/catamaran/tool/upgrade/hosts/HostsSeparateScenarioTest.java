@@ -1,9 +1,9 @@
 package dev.catamaran.tool.upgrade.hosts;
 
+import dev.catamaran.tool.release.Strategy;
 import dev.catamaran.tool.upgrade.Faults.Kind;
 import dev.catamaran.tool.upgrade.Scenario.Direction;
 import dev.catamaran.tool.upgrade.Scenario.Option;
-import dev.catamaran.tool.upgrade.file.Way;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
@@ -23,7 +23,10 @@ class HostsSeparateScenarioTest extends HostsScenarios {
     @Test
     void aRollbackRestoresTheEditsThatAKilledRunHadNotSetAgain() throws Exception {
         survivesKillAfter(
-                "start-new 127.0.0.1: 127.0.0.1 start-new #1", Way.SINGLE, Direction.FORWARD, true);
+                "start-new 127.0.0.1: 127.0.0.1 start-new #1",
+                Strategy.SINGLE,
+                Direction.FORWARD,
+                true);
     }
 
     @Test
@@ -36,7 +39,7 @@ class HostsSeparateScenarioTest extends HostsScenarios {
                 Kind.KILL_SCRIPT,
                 "stop-old 127.0.0.1: 127.0.0.1 stop-old #1",
                 2,
-                Way.SINGLE,
+                Strategy.SINGLE,
                 Direction.FORWARD,
                 true);
     }
@@ -44,7 +47,10 @@ class HostsSeparateScenarioTest extends HostsScenarios {
     @Test
     void aRollbackAfterAnUndoRestoresTheOfflineFlag() throws Exception {
         survivesKillAfter(
-                "start-old 127.0.0.1: 127.0.0.1 start-old #1", Way.SINGLE, Direction.UNDO, true);
+                "start-old 127.0.0.1: 127.0.0.1 start-old #1",
+                Strategy.SINGLE,
+                Direction.UNDO,
+                true);
     }
 
     @Test
@@ -54,7 +60,7 @@ class HostsSeparateScenarioTest extends HostsScenarios {
                 Kind.KILL_AFTER,
                 "start-old 127.0.0.2: 127.0.0.2 start-old #1",
                 0,
-                Way.OFFLINE,
+                Strategy.OFFLINE,
                 Direction.UNDO,
                 true,
                 Option.DERBY);

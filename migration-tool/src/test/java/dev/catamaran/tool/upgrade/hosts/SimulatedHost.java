@@ -6,8 +6,8 @@ import static dev.catamaran.tool.upgrade.hosts.StandInReleases.write;
 import static dev.catamaran.tool.upgrade.hosts.StandInReleases.writeProgram;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.catamaran.tool.release.Strategy;
 import dev.catamaran.tool.upgrade.ScenarioRun;
-import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.hosts.StandInPrograms.Call;
 import dev.catamaran.tool.upgrade.process.CommandProcess;
 import dev.catamaran.tool.upgrade.process.Resources;
@@ -131,7 +131,7 @@ final class SimulatedHost implements Closeable {
 
     private String startCommand(Path nacos) {
         String script = nacos + "/bin/startup.sh";
-        if (run.scenario().way() == Way.SINGLE) {
+        if (run.scenario().way() == Strategy.SINGLE) {
             return script + " -m standalone";
         }
         return run.scenario().usesMysql() ? script : script + " -p embedded";

@@ -2,14 +2,15 @@ package dev.catamaran.tool.upgrade.hosts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.catamaran.tool.upgrade.Platform;
+import dev.catamaran.tool.release.Strategy;
 import dev.catamaran.tool.upgrade.Scenario;
 import dev.catamaran.tool.upgrade.ScenarioRun;
 import dev.catamaran.tool.upgrade.Setup;
+import dev.catamaran.tool.upgrade.Setup.Server;
 import dev.catamaran.tool.upgrade.file.Hosts;
-import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.platform.CommandTranslator;
 import dev.catamaran.tool.upgrade.platform.PlatformContext;
+import dev.catamaran.tool.upgrade.port.Platform;
 import dev.catamaran.tool.upgrade.process.ProgramRunner;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -65,7 +66,7 @@ final class SimulatedHosts implements Setup {
                                         !path.isEmpty()
                                                 && ((row
                                                                                 + List.of(
-                                                                                                Way
+                                                                                                Strategy
                                                                                                         .values())
                                                                                         .indexOf(
                                                                                                 scenario
@@ -92,7 +93,7 @@ final class SimulatedHosts implements Setup {
         for (SimulatedHost host : hosts.values()) {
             file.append("  - " + host.install(members, bash) + "\n");
         }
-        if (scenario.way() == Way.STAGED) {
+        if (scenario.way() == Strategy.STAGED) {
             file.append("companion: {address: '127.0.0.1:" + companion.getLocalPort() + "'}\n");
         }
         return file.toString();

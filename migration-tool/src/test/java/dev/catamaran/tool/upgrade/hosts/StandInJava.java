@@ -10,11 +10,11 @@ import dev.catamaran.registry.settings.NacosProperties;
 import dev.catamaran.tool.command.upgrade.NodeVerbs;
 import dev.catamaran.tool.home.ServerJar;
 import dev.catamaran.tool.model.Refusal;
+import dev.catamaran.tool.release.Strategy;
 import dev.catamaran.tool.upgrade.Scenario.Option;
 import dev.catamaran.tool.upgrade.ScenarioRun;
 import dev.catamaran.tool.upgrade.Setup;
 import dev.catamaran.tool.upgrade.SimulatedProcesses;
-import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.home.DataCopy;
 import dev.catamaran.tool.upgrade.hosts.StandInPrograms.Call;
 import dev.catamaran.tool.upgrade.hosts.StandInServer.Folder;
@@ -50,11 +50,11 @@ record StandInJava(SimulatedHost host, ScenarioRun run) {
     }
 
     private boolean isSingle() {
-        return run.scenario().way() == Way.SINGLE;
+        return run.scenario().way() == Strategy.SINGLE;
     }
 
     private boolean isOffline() {
-        return run.scenario().way() == Way.OFFLINE;
+        return run.scenario().way() == Strategy.OFFLINE;
     }
 
     private String nacos(Call call) throws IOException {

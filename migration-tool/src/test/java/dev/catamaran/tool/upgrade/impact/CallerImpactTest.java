@@ -161,7 +161,7 @@ class CallerImpactTest {
         assertThat(findings("1.4.3", "2.5.1"))
                 .singleElement()
                 .asString()
-                .contains("10.0.0.5 (curl/8)", SEEN.toString(), "take Nacos 2.5.2");
+                .contains("10.0.0.5 (curl/8)", SEEN.toString(), "take Nacos 2.5.5");
         assertThat(findings("1.4.3", "2.5.2", "3.0.3")).isEmpty();
     }
 

@@ -3,24 +3,24 @@ package dev.catamaran.tool.upgrade.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.catamaran.tool.release.Strategy;
 import dev.catamaran.tool.upgrade.Faults;
-import dev.catamaran.tool.upgrade.Handover;
 import dev.catamaran.tool.upgrade.Scenario;
 import dev.catamaran.tool.upgrade.Scenario.Direction;
 import dev.catamaran.tool.upgrade.Scenario.Option;
 import dev.catamaran.tool.upgrade.ScenarioContract;
 import dev.catamaran.tool.upgrade.ScenarioRun;
 import dev.catamaran.tool.upgrade.Setup;
-import dev.catamaran.tool.upgrade.TrafficControl;
 import dev.catamaran.tool.upgrade.container.FakeContainer;
 import dev.catamaran.tool.upgrade.driver.Driver;
 import dev.catamaran.tool.upgrade.file.CommandName;
-import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.kubernetes.api.Json;
 import dev.catamaran.tool.upgrade.kubernetes.api.Kind;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import dev.catamaran.tool.upgrade.platform.Request;
 import dev.catamaran.tool.upgrade.platform.ServerRole;
+import dev.catamaran.tool.upgrade.port.OwnDefinition;
+import dev.catamaran.tool.upgrade.port.TrafficControl;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -59,7 +59,7 @@ class KubernetesScenarioTest extends ScenarioContract {
 
     @Override
     protected int sampleSize(Scenario scenario) {
-        return scenario.way() == Way.OFFLINE ? 1 : 2;
+        return scenario.way() == Strategy.OFFLINE ? 1 : 2;
     }
 
     @Override
@@ -79,7 +79,7 @@ class KubernetesScenarioTest extends ScenarioContract {
 
         survivesKillAfter(
                 "backup-running nacos-0.peers: GET services #1",
-                Way.STAGED,
+                Strategy.STAGED,
                 Scenario.Direction.FORWARD,
                 false);
     }
@@ -108,7 +108,7 @@ class KubernetesScenarioTest extends ScenarioContract {
     void aRollbackRemovesTheTrialOfAKilledDriver() throws Exception {
         survivesKillAfter(
                 "prove-nacos2 nacos-0.peers: PATCH pods/nacos-upgrade-trial #1",
-                Way.STAGED,
+                Strategy.STAGED,
                 Scenario.Direction.FORWARD,
                 true);
     }
@@ -117,7 +117,7 @@ class KubernetesScenarioTest extends ScenarioContract {
     void aRollbackAfterAnUndoLeavesEveryPodInItsServices() throws Exception {
         survivesKillAfter(
                 "after start-nacos1 nacos-0.peers: PATCH pods/nacos-2 #1",
-                Way.STAGED,
+                Strategy.STAGED,
                 Scenario.Direction.UNDO,
                 true);
     }
@@ -126,7 +126,7 @@ class KubernetesScenarioTest extends ScenarioContract {
     void aResumedRestartResumesPeerFinder() throws Exception {
         survivesKillAfter(
                 "start-same nacos-1.peers: GET pods/nacos-1 #1",
-                Way.ROLLING,
+                Strategy.ROLLING,
                 Scenario.Direction.RESTART,
                 false);
     }
@@ -135,7 +135,7 @@ class KubernetesScenarioTest extends ScenarioContract {
     void aResumedRollbackGivesTheOtherPodsTheirTemplateBack() throws Exception {
         survivesKillAfter(
                 "stop-new nacos-1.peers: DELETE pods/nacos-1 #1",
-                Way.ROLLING,
+                Strategy.ROLLING,
                 Scenario.Direction.ROLLBACK,
                 false);
     }
@@ -146,7 +146,7 @@ class KubernetesScenarioTest extends ScenarioContract {
                 Faults.Kind.DISK_FULL,
                 "start-new nacos-0.peers: exec nacos-0 #1",
                 1,
-                Way.OFFLINE,
+                Strategy.OFFLINE,
                 Direction.FORWARD,
                 true,
                 Option.DERBY,
@@ -154,7 +154,7 @@ class KubernetesScenarioTest extends ScenarioContract {
                 Option.ORDERED);
     }
 
-    private void passesWith(Consumer<FakeKubernetes> cluster, Way way, Direction direction)
+    private void passesWith(Consumer<FakeKubernetes> cluster, Strategy way, Direction direction)
             throws Exception {
         change = cluster.andThen(FakeKubernetes::install);
         switch (way) {
@@ -171,13 +171,13 @@ class KubernetesScenarioTest extends ScenarioContract {
 
     @ParameterizedTest
     @CsvSource({"ROLLING,FORWARD", "ROLLING,RESTART", "SINGLE,ROLLBACK"})
-    void knowsPodsWhoseImagesAPolicyRewrites(Way way, Direction direction) throws Exception {
+    void knowsPodsWhoseImagesAPolicyRewrites(Strategy way, Direction direction) throws Exception {
         passesWith(api -> api.pinsImages = true, way, direction);
     }
 
     @ParameterizedTest
     @CsvSource({"STAGED,UNDO", "ROLLING,UNDO"})
-    void needsNoRegistryAfterTheFirstStop(Way way, Direction direction) throws Exception {
+    void needsNoRegistryAfterTheFirstStop(Strategy way, Direction direction) throws Exception {
         passesWith(
                 api -> {
                     api.losesRegistry = true;
@@ -197,7 +197,7 @@ class KubernetesScenarioTest extends ScenarioContract {
                     api.hasReadinessGate = true;
                     api.allowsEphemeralContainers = false;
                 },
-                Way.ROLLING,
+                Strategy.ROLLING,
                 direction);
     }
 
@@ -209,13 +209,13 @@ class KubernetesScenarioTest extends ScenarioContract {
                     api.preStopLooks = 20;
                     api.allowsEphemeralContainers = false;
                 },
-                Way.ROLLING,
+                Strategy.ROLLING,
                 Direction.FORWARD);
     }
 
     @Test
     void aRollDoesNotDependOnWhenAStatefulSetEndsItsRollout() throws Exception {
-        passesWith(api -> api.endsRolloutsOnDelete = true, Way.ROLLING, Direction.UNDO);
+        passesWith(api -> api.endsRolloutsOnDelete = true, Strategy.ROLLING, Direction.UNDO);
     }
 
     private ObjectNode workload() {
@@ -223,8 +223,8 @@ class KubernetesScenarioTest extends ScenarioContract {
                 "statefulsets/nacos", setup.api.objects.get("deployments/nacos"));
     }
 
-    private Handover handover() throws Exception {
-        return setup.control.handover().orElseThrow();
+    private OwnDefinition handover() throws Exception {
+        return setup.control.definition().orElseThrow();
     }
 
     private List<String> pods() {
@@ -232,12 +232,12 @@ class KubernetesScenarioTest extends ScenarioContract {
     }
 
     /** Changes the template as the operator's tool does, which must replace no pod. */
-    private Handover.Result checkAfter(Consumer<ObjectNode> edit) throws Exception {
+    private OwnDefinition.Result checkAfter(Consumer<ObjectNode> edit) throws Exception {
         List<String> before = pods();
         JsonNode template = workload().at("/spec/template").deepCopy();
         edit.accept(Fixtures.server(workload()));
         setup.api.reconcile();
-        Handover.Result result = handover().check(Set.of());
+        OwnDefinition.Result result = handover().check(Set.of());
         assertThat(handover().blocksRestart()).isTrue();
         assertThat(pods()).isEqualTo(before);
         workload().withObject("/spec").set("template", template);
@@ -251,7 +251,7 @@ class KubernetesScenarioTest extends ScenarioContract {
 
     @ParameterizedTest
     @EnumSource(names = {"ROLLING", "SINGLE"})
-    void theHandoverRefusesATemplateThatWouldNotWork(Way way) throws Exception {
+    void theHandoverRefusesATemplateThatWouldNotWork(Strategy way) throws Exception {
         handsOver = true;
         passesWith(api -> {}, way, Direction.FORWARD);
 
@@ -281,7 +281,7 @@ class KubernetesScenarioTest extends ScenarioContract {
                                                 "startupProbe",
                                                 Fixtures.yaml("{periodSeconds: 5}"))))
                 .containsExactly("definition-probe");
-        Handover.Result harmless =
+        OwnDefinition.Result harmless =
                 checkAfter(nacos -> PodTemplates.setVariable(nacos, "TEAM", "a"));
         assertThat(harmless.findings()).isEmpty();
         assertThat(harmless.needsRestart()).isTrue();
@@ -289,7 +289,7 @@ class KubernetesScenarioTest extends ScenarioContract {
 
     @Test
     void anOpenHandoverKeepsTheOldReleaseFromAnEvictedPod() throws Exception {
-        passes(Way.STAGED, Direction.FORWARD, "1.4.3", "2.5.2");
+        passes(Strategy.STAGED, Direction.FORWARD, "1.4.3", "2.5.2");
         Fixtures.server(workload()).put("image", "nacos:1.4.3");
 
         setup.api.recreatePods();
@@ -298,7 +298,7 @@ class KubernetesScenarioTest extends ScenarioContract {
                 .extracting(pod -> pod.server().orElseThrow().release())
                 .containsOnly("2.5.2");
         assertThat(setup.control.summaryLines())
-                .anyMatch(line -> line.startsWith("Handover:  still open"));
+                .anyMatch(line -> line.startsWith("OwnDefinition:  still open"));
     }
 
     /**
@@ -307,7 +307,7 @@ class KubernetesScenarioTest extends ScenarioContract {
      */
     @Test
     void theStartOfARestartDoesNotWaitForTheProbes() throws Exception {
-        passes(Way.STAGED, Direction.FORWARD, "1.4.3", "2.5.2");
+        passes(Strategy.STAGED, Direction.FORWARD, "1.4.3", "2.5.2");
         setup.api.targetFailsProbes = true;
 
         setup.control.start(
@@ -320,7 +320,7 @@ class KubernetesScenarioTest extends ScenarioContract {
 
     @Test
     void theHandoverRestoresTheStrategyAndGivesUpTheDriversFields() throws Exception {
-        passes(Way.ROLLING, Direction.FORWARD, "2.2.3", "2.5.2");
+        passes(Strategy.ROLLING, Direction.FORWARD, "2.2.3", "2.5.2");
         workload()
                 .withArray("/metadata/managedFields")
                 .add(Fixtures.yaml("manager: helm"))
@@ -332,7 +332,7 @@ class KubernetesScenarioTest extends ScenarioContract {
                 .isEqualTo(Fixtures.chart().at("/spec/updateStrategy"));
         assertThat(workload().findValuesAsString("manager")).containsExactly("helm");
         assertThat(handover().check(Set.of()))
-                .isEqualTo(new Handover.Result(List.of(), List.of(), false));
+                .isEqualTo(new OwnDefinition.Result(List.of(), List.of(), false));
         assertThat(setup.control.summaryLines())
                 .singleElement()
                 .asString()
@@ -341,7 +341,7 @@ class KubernetesScenarioTest extends ScenarioContract {
 
     @Test
     void anEarlierFileEndsWithTheOperatorsStrategy() throws Exception {
-        passesWith(api -> {}, Way.ROLLING, Direction.FORWARD);
+        passesWith(api -> {}, Strategy.ROLLING, Direction.FORWARD);
 
         assertThat(workload().at("/spec/updateStrategy"))
                 .isEqualTo(Fixtures.chart().at("/spec/updateStrategy"));
@@ -361,7 +361,7 @@ class KubernetesScenarioTest extends ScenarioContract {
                     api.install();
                 };
         handsOver = true;
-        passes(Way.ROLLING, Direction.FORWARD, "2.2.3", "2.5.2");
+        passes(Strategy.ROLLING, Direction.FORWARD, "2.2.3", "2.5.2");
 
         assertThat(setup.finalFiles.get("manifest.yaml"))
                 .contains(
@@ -391,7 +391,7 @@ class KubernetesScenarioTest extends ScenarioContract {
                             .withObject("/livenessProbe/tcpSocket")
                             .put("port", "http");
                 },
-                Way.ROLLING,
+                Strategy.ROLLING,
                 Direction.FORWARD);
 
         TrafficControl traffic = setup.control.traffic();
@@ -414,23 +414,23 @@ class KubernetesScenarioTest extends ScenarioContract {
                             PodTemplates.claimVolume("own"));
                     api.install();
                 };
-        passes(Way.SINGLE, Direction.RESTART, "2.5.2", "2.5.2");
+        passes(Strategy.SINGLE, Direction.RESTART, "2.5.2", "2.5.2");
     }
 
     @Test
     void aStagedUpgradeWithoutAPacketFilterNeedsConsent() throws Exception {
         Consumer<FakeKubernetes> noFilter = api -> api.allowsEphemeralContainers = false;
-        assertThatThrownBy(() -> passesWith(noFilter, Way.STAGED, Direction.FORWARD))
+        assertThatThrownBy(() -> passesWith(noFilter, Strategy.STAGED, Direction.FORWARD))
                 .hasMessageContainingAll(
                         "the upgrade cannot begin", "ephemeralcontainers", "enforce=privileged");
 
         accepted = Set.of(TrafficControl.NO_FILTER);
-        passesWith(noFilter, Way.STAGED, Direction.FORWARD);
+        passesWith(noFilter, Strategy.STAGED, Direction.FORWARD);
     }
 
     @Test
     void aNearlyFullNodeIsEnough() throws Exception {
-        passesWith(api -> api.freeCpu = 0.01, Way.STAGED, Direction.FORWARD);
+        passesWith(api -> api.freeCpu = 0.01, Strategy.STAGED, Direction.FORWARD);
     }
 
     @Test

@@ -4,21 +4,22 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.catamaran.tool.live.HostNames;
-import dev.catamaran.tool.upgrade.Platform;
+import dev.catamaran.tool.release.Strategy;
 import dev.catamaran.tool.upgrade.Scenario;
 import dev.catamaran.tool.upgrade.Scenario.Option;
 import dev.catamaran.tool.upgrade.ScenarioRun;
 import dev.catamaran.tool.upgrade.Setup;
+import dev.catamaran.tool.upgrade.Setup.Server;
 import dev.catamaran.tool.upgrade.SimulatedProcesses;
 import dev.catamaran.tool.upgrade.container.FakeImages;
 import dev.catamaran.tool.upgrade.container.FakePrograms;
 import dev.catamaran.tool.upgrade.container.FakeVolume;
 import dev.catamaran.tool.upgrade.file.Kubernetes;
 import dev.catamaran.tool.upgrade.file.UpgradeFileReader;
-import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.kubernetes.api.Kind;
 import dev.catamaran.tool.upgrade.platform.CommandTranslator;
 import dev.catamaran.tool.upgrade.platform.PlatformContext;
+import dev.catamaran.tool.upgrade.port.Platform;
 import dev.catamaran.tool.upgrade.process.ProgramRunner;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -65,7 +66,7 @@ final class KubernetesSetup implements Setup {
 
     @Override
     public String install() throws Exception {
-        boolean single = run.scenario().way() == Way.SINGLE;
+        boolean single = run.scenario().way() == Strategy.SINGLE;
         ObjectNode workload = single ? Fixtures.deployment() : Fixtures.chart();
         PodTemplates.setVariable(
                 Fixtures.server(workload).put("image", "nacos:" + run.scenario().from()),
@@ -102,7 +103,7 @@ final class KubernetesSetup implements Setup {
                                     Fixtures.yaml(
                                             "{selector: {app: nacos}, ports: [{port: 8848}]}")));
         }
-        if (run.scenario().way() == Way.ROLLING
+        if (run.scenario().way() == Strategy.ROLLING
                 && run.scenario().direction() != Scenario.Direction.RESTART) {
             api.afterChange = this::assertEveryPodWouldReturn;
         }

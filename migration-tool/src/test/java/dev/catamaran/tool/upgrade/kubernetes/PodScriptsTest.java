@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import dev.catamaran.tool.upgrade.container.BusyBox;
-import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.traffic.Bash;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -80,7 +79,7 @@ class PodScriptsTest {
         shell.text(
                 "mkdir target; printf 'PK\\0\\377lib/nacos-core-2.5.2.jar\\0'"
                         + " >target/nacos-server.jar");
-        assertThat(Way.of(3, shell.text(KubernetesInit.PRINT_CORE_JAR))).isEqualTo(Way.ROLLING);
+        assertThat(shell.text(KubernetesInit.PRINT_CORE_JAR).strip()).isEqualTo("2.5.2");
         assertThat(Workload.parseVariables(shell.text(Workload.PRINT_VARIABLES)))
                 .containsKey("PATH");
     }

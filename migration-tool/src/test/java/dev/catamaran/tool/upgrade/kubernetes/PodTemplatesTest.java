@@ -190,7 +190,7 @@ class PodTemplatesTest {
     void theDriverMayChangeOnlyObjectsThatItsRoleNames() {
         JsonNode role =
                 new DriverJob(templates(plain()))
-                        .rights(List.of("peers"), Optional.empty(), true, List.of())
+                        .rights(List.of("peers"), List.of(), true, List.of())
                         .get(1);
 
         assertThat(role.path("rules"))

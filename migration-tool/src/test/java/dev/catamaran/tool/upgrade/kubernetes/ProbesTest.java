@@ -3,8 +3,8 @@ package dev.catamaran.tool.upgrade.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
-import dev.catamaran.tool.upgrade.Ticker;
 import dev.catamaran.tool.upgrade.kubernetes.api.Json;
+import dev.catamaran.tool.upgrade.port.Ticker;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.catamaran.tool.upgrade.container.ContainerSettings;
 import dev.catamaran.tool.upgrade.file.InvalidFileException;
 import dev.catamaran.tool.upgrade.file.Kubernetes;
+import dev.catamaran.tool.upgrade.file.Replacement;
 import dev.catamaran.tool.upgrade.file.UpgradeFileReader;
-import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.kubernetes.api.Json;
 import dev.catamaran.tool.upgrade.kubernetes.api.QuotaRoom;
 import java.util.List;
@@ -103,7 +103,9 @@ class ProductionClusterTest {
         server(set).set("resources", yaml(resources));
 
         JsonNode template =
-                Fixtures.templates(set).interim(Fixtures.SETTINGS, Way.STAGED).template();
+                Fixtures.templates(set)
+                        .interim(Fixtures.SETTINGS, new Replacement(3, false, true))
+                        .template();
 
         for (String resource : List.of("cpu", "memory")) {
             assertThat(QuotaRoom.use(template, resource))
@@ -114,14 +116,14 @@ class ProductionClusterTest {
     }
 
     @Test
-    void anInterimTemplatePrefersTheNodesThatHaveItsImages() {
+    void anWorkloadEditsPrefersTheNodesThatHaveItsImages() {
         server(set).put("imagePullPolicy", "Always");
 
-        JsonNode once = InterimTemplate.of(set.at("/spec/template"), "server", Set.of("worker"));
+        JsonNode once = WorkloadEdits.interim(set.at("/spec/template"), "server", Set.of("worker"));
 
         assertThat(once.findValuesAsString("imagePullPolicy")).containsExactly("IfNotPresent");
         assertThat(once.at("/spec/affinity").toString()).contains("preferred", "worker");
-        assertThat(InterimTemplate.of(once, "server", Set.of("worker"))).isEqualTo(once);
+        assertThat(WorkloadEdits.interim(once, "server", Set.of("worker"))).isEqualTo(once);
     }
 
     @ParameterizedTest

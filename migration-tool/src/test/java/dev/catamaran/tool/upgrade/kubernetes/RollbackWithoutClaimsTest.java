@@ -2,13 +2,13 @@ package dev.catamaran.tool.upgrade.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.catamaran.tool.release.Strategy;
 import dev.catamaran.tool.upgrade.Scenario;
 import dev.catamaran.tool.upgrade.Scenario.Direction;
 import dev.catamaran.tool.upgrade.Scenario.Option;
 import dev.catamaran.tool.upgrade.ScenarioRun;
 import dev.catamaran.tool.upgrade.driver.Driver.Outcome;
 import dev.catamaran.tool.upgrade.driver.Driver.Result;
-import dev.catamaran.tool.upgrade.file.Way;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -35,7 +35,7 @@ class RollbackWithoutClaimsTest {
                 new ScenarioRun(
                         new Scenario(
                                 "kubernetes",
-                                Way.OFFLINE,
+                                Strategy.OFFLINE,
                                 Direction.ROLLBACK,
                                 "1.4.3",
                                 "2.5.2",

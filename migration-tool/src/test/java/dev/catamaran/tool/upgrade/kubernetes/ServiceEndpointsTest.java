@@ -3,8 +3,8 @@ package dev.catamaran.tool.upgrade.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.catamaran.tool.upgrade.TrafficControl.Access;
 import dev.catamaran.tool.upgrade.kubernetes.api.Json;
+import dev.catamaran.tool.upgrade.port.TrafficControl.Access;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;

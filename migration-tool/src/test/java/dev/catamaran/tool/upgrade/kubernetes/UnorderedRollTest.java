@@ -2,10 +2,10 @@ package dev.catamaran.tool.upgrade.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.catamaran.tool.release.Strategy;
 import dev.catamaran.tool.upgrade.Scenario;
 import dev.catamaran.tool.upgrade.Scenario.Direction;
 import dev.catamaran.tool.upgrade.ScenarioRun;
-import dev.catamaran.tool.upgrade.file.Way;
 import dev.catamaran.tool.upgrade.kubernetes.api.Json;
 import java.nio.file.Path;
 import java.util.List;
@@ -38,7 +38,7 @@ class UnorderedRollTest {
                 new ScenarioRun(
                         new Scenario(
                                 "kubernetes",
-                                Way.ROLLING,
+                                Strategy.ROLLING,
                                 Direction.FORWARD,
                                 "2.2.3",
                                 "2.5.2",

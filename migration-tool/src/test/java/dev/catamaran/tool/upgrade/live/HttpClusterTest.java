@@ -8,7 +8,7 @@ import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.tool.live.Credentials;
 import dev.catamaran.tool.live.nacos.Instances;
-import dev.catamaran.tool.upgrade.Canary;
+import dev.catamaran.tool.upgrade.port.Canary;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.catamaran.tool.live.Credentials;
-import dev.catamaran.tool.upgrade.Canary;
+import dev.catamaran.tool.upgrade.port.Canary;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -13,8 +13,11 @@ import dev.catamaran.tool.job.Job;
 import dev.catamaran.tool.job.Journal;
 import dev.catamaran.tool.job.JournalPlace;
 import dev.catamaran.tool.model.config.ConfigKey;
-import dev.catamaran.tool.upgrade.JobProgress;
-import dev.catamaran.tool.upgrade.Saved;
+import dev.catamaran.tool.release.Strategy;
+import dev.catamaran.tool.upgrade.Simulation;
+import dev.catamaran.tool.upgrade.job.JobProgress;
+import dev.catamaran.tool.upgrade.job.Saved;
+import dev.catamaran.tool.upgrade.plan.Held;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -41,22 +44,21 @@ class JournalStoreTest {
         AtomicBoolean ending = new AtomicBoolean();
         JournalStore store = new JournalStore(claim, folder, "1", new AtomicLong(), ending::get);
         JobProgress progress =
-                new JobProgress(
-                        false,
-                        List.of(),
-                        List.of(),
-                        Map.of(),
-                        List.of("127.0.0.1:8848"),
-                        List.of(),
-                        "",
-                        "");
+                JobProgress.of(Simulation.spec(Strategy.ROLLING, "2.2.3", "2.5.5"), List.of())
+                        .withHolds(
+                                List.of(
+                                        new Held.Checks("127.0.0.1:8848"),
+                                        new Held.StoredChecks(),
+                                        new Held.Pushes("a:1"),
+                                        new Held.Setting("key", "a:1", 3),
+                                        new Held.TokenLifetime(600)));
 
         assertThatThrownBy(() -> store.save(progress)).isInstanceOf(IOException.class);
-        assertThat(JournalStore.progress(job, folder)).isEmpty();
+        assertThat(JournalStore.progress(job, folder, 3)).isEmpty();
 
         ending.set(true);
         store.save(progress);
-        assertThat(JournalStore.progress(job, folder)).contains(progress);
+        assertThat(JournalStore.progress(job, folder, 3)).contains(progress);
     }
 
     @Test

@@ -9,22 +9,23 @@ import dev.catamaran.tool.job.Job;
 import dev.catamaran.tool.job.JobState;
 import dev.catamaran.tool.job.Journal;
 import dev.catamaran.tool.job.JournalPlace;
-import dev.catamaran.tool.upgrade.ClusterClient;
 import dev.catamaran.tool.upgrade.Git;
-import dev.catamaran.tool.upgrade.Observer;
-import dev.catamaran.tool.upgrade.Platform;
 import dev.catamaran.tool.upgrade.Simulation;
-import dev.catamaran.tool.upgrade.StepFailedException;
-import dev.catamaran.tool.upgrade.TrafficControl;
-import dev.catamaran.tool.upgrade.driver.Driver;
 import dev.catamaran.tool.upgrade.driver.Driver.Outcome;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
 import dev.catamaran.tool.upgrade.file.UpgradeFileReader;
+import dev.catamaran.tool.upgrade.job.JobSpec;
+import dev.catamaran.tool.upgrade.observer.Observer;
 import dev.catamaran.tool.upgrade.plan.Step;
 import dev.catamaran.tool.upgrade.platform.Cleanup;
 import dev.catamaran.tool.upgrade.platform.Cleanup.Leftover;
 import dev.catamaran.tool.upgrade.platform.JobFolders;
+import dev.catamaran.tool.upgrade.port.ClusterClient;
+import dev.catamaran.tool.upgrade.port.Platform;
+import dev.catamaran.tool.upgrade.port.StepFailedException;
+import dev.catamaran.tool.upgrade.port.TrafficControl;
+import dev.catamaran.tool.upgrade.task.Options;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -70,12 +71,13 @@ class UpgradeJobTest {
                                                                         unfinished,
                                                                         runner,
                                                                         Set.of()))
-                                                : Optional.empty())
-                                .upgrade(
+                                                : Optional.empty(),
                                         (name, address, step) -> {},
-                                        Set.of(TrafficControl.NO_FILTER)),
+                                        Set.of(TrafficControl.NO_FILTER))
+                                .begin(JobSpec.Purpose.UPGRADE)
+                                .orElseThrow(),
                         jobFolder -> runner,
-                        new Driver.Options(
+                        new Options(
                                 Optional.of(until),
                                 false,
                                 takeOver,
@@ -167,12 +169,15 @@ class UpgradeJobTest {
                     job.run(
                             journal,
                             unfinished,
-                            job.admission(unfinished, Optional.empty())
-                                    .upgrade(
+                            job.admission(
+                                            unfinished,
+                                            Optional.empty(),
                                             (name, address, step) -> {},
-                                            Set.of(TrafficControl.NO_FILTER)),
+                                            Set.of(TrafficControl.NO_FILTER))
+                                    .begin(JobSpec.Purpose.UPGRADE)
+                                    .orElseThrow(),
                             jobFolder -> commands,
-                            new Driver.Options(
+                            new Options(
                                     Optional.empty(),
                                     false,
                                     false,
@@ -237,7 +242,13 @@ class UpgradeJobTest {
             String id =
                     journal.create(
                             "upgrade", "anna", "here", new TreeMap<>(Map.of("layout", "in-place")));
-            assertThatThrownBy(() -> job().admission(journal.job(id), Optional.empty()))
+            assertThatThrownBy(
+                            () ->
+                                    job().admission(
+                                                    journal.job(id),
+                                                    Optional.empty(),
+                                                    (name, address, step) -> {},
+                                                    Set.of()))
                     .hasMessageContaining("layout: in-place");
         }
     }

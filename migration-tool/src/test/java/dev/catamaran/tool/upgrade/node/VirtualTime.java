@@ -1,6 +1,6 @@
 package dev.catamaran.tool.upgrade.node;
 
-import dev.catamaran.tool.upgrade.Ticker;
+import dev.catamaran.tool.upgrade.port.Ticker;
 import java.time.Duration;
 
 /** A clock that advances only by pauses. */

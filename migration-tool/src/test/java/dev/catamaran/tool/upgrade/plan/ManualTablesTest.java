@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.tool.release.NacosReleases;
+import dev.catamaran.tool.release.Strategy;
 import dev.catamaran.tool.release.UpgradePolicy;
-import dev.catamaran.tool.release.UpgradePolicy.Method;
 import dev.catamaran.tool.release.UpgradePolicy.Run;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -51,7 +51,7 @@ class ManualTablesTest {
     void theVersionPairsAreThoseOfThePolicy() throws IOException {
         StringBuilder table =
                 new StringBuilder("| Strategy | From | To | Needs |\n|---|---|---|---|\n");
-        for (Method method : Method.values()) {
+        for (Strategy method : Strategy.values()) {
             Map<List<String>, List<MemberVersion>> targets = new LinkedHashMap<>();
             for (MemberVersion to : NacosReleases.ALL) {
                 String sources =
@@ -62,7 +62,7 @@ class ManualTablesTest {
                                 from -> UpgradePolicy.obstacle(new Run(method, from, to)).isEmpty(),
                                 " or later");
                 String needs =
-                        UpgradePolicy.untested(method, to)
+                        UpgradePolicy.untested(to)
                                 .map(one -> "`--accept " + one.id() + "`")
                                 .orElse("");
                 if (!sources.isEmpty()) {

@@ -1,10 +1,10 @@
 package dev.catamaran.tool.upgrade.process;
 
+import dev.catamaran.tool.release.Strategy;
 import dev.catamaran.tool.upgrade.Scenario;
 import dev.catamaran.tool.upgrade.ScenarioContract;
 import dev.catamaran.tool.upgrade.ScenarioRun;
 import dev.catamaran.tool.upgrade.Setup;
-import dev.catamaran.tool.upgrade.file.Way;
 import org.junit.jupiter.api.Test;
 
 class CommandsScenarioTest extends ScenarioContract {
@@ -27,6 +27,6 @@ class CommandsScenarioTest extends ScenarioContract {
     @Test
     void aRollbackStopsTheServerThatAnUndoWasStarting() throws Exception {
         survivesKillAfter(
-                "start-nacos1 127.0.0.1: ssh #1", Way.STAGED, Scenario.Direction.UNDO, true);
+                "start-nacos1 127.0.0.1: ssh #1", Strategy.STAGED, Scenario.Direction.UNDO, true);
     }
 }

@@ -2,10 +2,12 @@ package dev.catamaran.tool.upgrade.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.catamaran.tool.upgrade.JobProgress;
-import dev.catamaran.tool.upgrade.JobProgress.StepResult;
+import dev.catamaran.tool.release.Strategy;
+import dev.catamaran.tool.upgrade.Simulation;
 import dev.catamaran.tool.upgrade.driver.Driver.Outcome;
 import dev.catamaran.tool.upgrade.driver.Driver.Result;
+import dev.catamaran.tool.upgrade.job.JobProgress;
+import dev.catamaran.tool.upgrade.job.JobProgress.StepResult;
 import dev.catamaran.tool.upgrade.plan.Step;
 import dev.catamaran.tool.upgrade.watch.Event;
 import dev.catamaran.tool.upgrade.watch.Impact;
@@ -25,8 +27,9 @@ class UpgradeReportTest {
     private static String html(Outcome outcome, List<Event> events) {
         JobProgress progress =
                 new JobProgress(
+                        Simulation.spec(Strategy.STAGED, "1.4.3", "2.5.2"),
                         outcome == Outcome.ROLLED_BACK,
-                        List.of(Step.of(Step.Kind.SCHEMA), new Step(Step.Kind.NACOS1, 1)),
+                        List.of(Step.of(Step.Kind.SCHEMA), new Step(Step.Kind.NACOS1, 1, "", "")),
                         List.of(
                                 new StepResult("schema", "", 1_000, 2_000, ""),
                                 new StepResult(
@@ -40,9 +43,7 @@ class UpgradeReportTest {
                         List.of(),
                         List.of(
                                 new StepResult(
-                                        "catamaran-1", "a", 10_000, 80_000, "b sees a as DOWN")),
-                        "1.4.3",
-                        "2.5.2");
+                                        "catamaran-1", "a", 10_000, 80_000, "b sees a as DOWN")));
         return new UpgradeReport(
                         "job",
                         List.of("a"),
@@ -131,9 +132,8 @@ class UpgradeReportTest {
     private static String afterInterruptOf(Step.Kind kind) {
         JobProgress progress =
                 JobProgress.of(
-                                false,
-                                List.of(Step.of(Step.Kind.PREFLIGHT), Step.of(kind)),
-                                List.of())
+                                Simulation.spec(Strategy.ROLLING, "", ""),
+                                List.of(Step.of(Step.Kind.PREFLIGHT), Step.of(kind)))
                         .withDone(new StepResult("preflight", "", 0, 1, ""));
         return String.join(
                 "\n",

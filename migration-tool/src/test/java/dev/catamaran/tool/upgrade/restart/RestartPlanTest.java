@@ -2,7 +2,7 @@ package dev.catamaran.tool.upgrade.restart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.catamaran.tool.upgrade.Mark;
+import dev.catamaran.tool.upgrade.job.Mark;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
 import dev.catamaran.tool.upgrade.plan.NodeState;
 import dev.catamaran.tool.upgrade.plan.Software;

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.sun.net.httpserver.HttpServer;
 import dev.catamaran.tool.live.ServerAddress;
 import dev.catamaran.tool.live.nacos.ServerCall;
-import dev.catamaran.tool.upgrade.TrafficControl;
+import dev.catamaran.tool.upgrade.port.TrafficControl;
 import dev.catamaran.tool.upgrade.process.CommandProcess;
 import java.io.IOException;
 import java.net.InetAddress;

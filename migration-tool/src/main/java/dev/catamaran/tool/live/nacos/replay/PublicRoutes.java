@@ -1,7 +1,7 @@
 package dev.catamaran.tool.live.nacos.replay;
 
 import dev.catamaran.tool.release.GeneratedDifferences;
-import dev.catamaran.tool.release.NacosReleases;
+import dev.catamaran.tool.release.Trait;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,7 +29,7 @@ public final class PublicRoutes {
 
     /** A health check that works before and after an upgrade to this release. */
     private static String healthCheck(String target) {
-        return NacosReleases.is(target, NacosReleases::servesHttpClients)
+        return !Trait.LACKS_V1_API.test(target)
                 ? "a TCP check or " + METRICS + ", which needs no login from 1.4 on"
                 : "a TCP check";
     }
@@ -97,7 +97,7 @@ public final class PublicRoutes {
             return Optional.of(
                     "/v3/admin/core/namespace (to list them, /v3/admin/core/namespace/list) after"
                             + " the upgrade");
-        } else if (!NacosReleases.is(target, NacosReleases::servesHttpClients)) {
+        } else if (Trait.LACKS_V1_API.test(target)) {
             return Optional.of(
                     route.endsWith(METRICS) ? healthCheck(target) : "the v3 API after the upgrade");
         } else if (route.matches("GET /v1/auth/\\w+")) {

@@ -1,0 +1,51 @@
+package dev.catamaran.tool.upgrade.port;
+
+import java.time.Duration;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+
+/** Time as the driver sees it, which a simulation replaces. */
+public interface Ticker {
+
+    /** Runs with the monotonic clock, so that a corrected wall clock shortens no wait. */
+    Ticker SYSTEM =
+            new Ticker() {
+                private final long originMs =
+                        System.currentTimeMillis() - System.nanoTime() / 1_000_000;
+
+                @Override
+                public long nowMs() {
+                    return originMs + System.nanoTime() / 1_000_000;
+                }
+
+                @Override
+                public void pause(Duration duration) throws InterruptedException {
+                    TimeUnit.MILLISECONDS.sleep(duration.toMillis());
+                }
+
+                @Override
+                public Runnable repeat(Duration interval, Runnable task) {
+                    ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
+                    thread.scheduleWithFixedDelay(
+                            task, 0, interval.toMillis(), TimeUnit.MILLISECONDS);
+                    return () -> {
+                        thread.shutdown();
+                        try {
+                            thread.awaitTermination(1, TimeUnit.MINUTES);
+                        } catch (InterruptedException e) {
+                            thread.shutdownNow();
+                            Thread.currentThread().interrupt();
+                        }
+                    };
+                }
+            };
+
+    /** Milliseconds since 1970. */
+    long nowMs();
+
+    void pause(Duration duration) throws InterruptedException;
+
+    /** Repeats a task beside the caller. The result stops that, and waits for the last round. */
+    Runnable repeat(Duration interval, Runnable task);
+}
