@@ -50,7 +50,9 @@ class ScenarioIT {
                         new SecretRotation((HostsSetup) run).play();
                     } else if (row.has(InterruptedRoll.OPTION)) {
                         new InterruptedRoll((HostsSetup) run).play();
-                    } else if (row.direction().equals("restart")) {
+                    } else if (row.has(DisturbedDump.OPTION)) {
+new DisturbedDump((HostsSetup) run).play();
+} else if (row.direction().equals("restart")) {
                         run.restart();
                     } else if (row.isOffline()) {
                         new OfflineScenario(run).play();
