@@ -114,6 +114,23 @@ class SwapTest {
         }
     }
 
+    /** Three minutes after a restart without the driver, a server expires its stale replicas. */
+    @Test
+    void aServerOfTheTargetDeletesNoEditDuringARoll() {
+        Simulation run = cluster(1, "2.2.3", "2.5.1");
+        run.until = Optional.of("roll-2");
+        run.upgrade();
+        run.until = Optional.empty();
+        run.cluster.machines.stream()
+                .filter(one -> one.version.equals("2.5.1"))
+                .forEach(
+                        one ->
+                                run.cluster.restarts.editsExpireAtMs.put(
+                                        one.address, run.cluster.nowMs() + 5_000));
+
+        assertEnds(run, run.rollback(), Outcome.ROLLED_BACK, "2.2.3", "the rollback");
+    }
+
     @Test
     void aRollGoesOnAfterAKillAtAnyChange() {
         boolean killed = true;

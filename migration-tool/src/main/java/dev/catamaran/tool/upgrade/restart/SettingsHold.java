@@ -72,6 +72,9 @@ public final class SettingsHold implements Hold {
     public void take(RunContext context) throws IOException, InterruptedException {
         Observer observer = context.observer();
         context.settings().raiseExpiryTimes(observer.state(), context.job().spec().to());
+        if (context.job().step().has(Step.Property.IN_ROLL)) {
+            context.settings().keepEditsAtOtherServers(observer.state());
+        }
         if (context.job().progress().current().filter(Step::crossesTo3x).isPresent()) {
             reloaders(context).keepRunning(observer.state());
         }

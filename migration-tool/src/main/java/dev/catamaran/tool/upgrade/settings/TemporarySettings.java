@@ -33,6 +33,7 @@ public final class TemporarySettings {
     private final Consumer<String> log;
     private final Set<Held> tried = new HashSet<>();
 
+    private final Set<String> restarted = new HashSet<>();
     private final Set<String> notes = new HashSet<>();
 
     public TemporarySettings(SettingsControl control, Journal journal, Consumer<String> log) {
@@ -55,6 +56,20 @@ public final class TemporarySettings {
         for (NodeState node : cluster.nodes()) {
             for (TemporarySetting setting : expiryTimesOf(node, target)) {
                 apply(setting, node);
+            }
+        }
+    }
+
+    /**
+     * Keeps the edits at the servers that this run has not started. One that has restarted by
+     * itself holds replicas of closed connections, and deletes their instances' edits when those
+     * expire.
+     */
+    public void keepEditsAtOtherServers(ClusterState cluster)
+            throws IOException, InterruptedException {
+        for (NodeState node : cluster.nodes()) {
+            if (node.runsNacos2OrLater() && !restarted.contains(node.address())) {
+                apply(TemporarySetting.EDIT_EXPIRY, node);
             }
         }
     }
@@ -168,6 +183,7 @@ public final class TemporarySettings {
 
     /** Notes that a server's temporary settings have ended with its process. */
     public void serverStopped(String address) throws IOException {
+        restarted.add(address);
         for (TemporarySetting setting : TemporarySetting.values()) {
             forget(setting, address);
         }
