@@ -41,7 +41,7 @@ final class DriverWays {
                 List<String> commands =
                         hops.isEmpty()
                                 ? commands(s, route, "")
-                                : List.of(upgrade(s) + "      # goes on by itself");
+                                : List.of(upgrade(s, strategy) + "      # goes on by itself");
                 hops.add(
                         isOffline(s, strategy)
                                 ? offline(s.at(run.from()), run.to(), commands)
@@ -86,14 +86,14 @@ final class DriverWays {
             risks.add(
                     "with embedded storage this way is closed: say --storage embedded or external");
         }
-        UpgradePolicy.untested(s.to())
+        UpgradePolicy.untested(strategy, s.to())
                 .ifPresent(untested -> risks.add(untested.reason() + ": " + untested.remedy()));
         return risks;
     }
 
-    private static String upgrade(Situation s) {
+    private static String upgrade(Situation s, Strategy strategy) {
         return "catamaran upgrade upgrade.yaml"
-                + UpgradePolicy.untested(s.to())
+                + UpgradePolicy.untested(strategy, s.to())
                         .map(untested -> " --accept " + untested.id())
                         .orElse("");
     }
@@ -106,8 +106,8 @@ final class DriverWays {
                                 route.stream()
                                         .map(run -> "nacos-server-" + run.to() + ".tar.gz")
                                         .collect(Collectors.joining(" --then "))),
-                upgrade(s) + " --dry-run",
-                upgrade(s) + options);
+                upgrade(s, route.get(0).strategy()) + " --dry-run",
+                upgrade(s, route.get(0).strategy()) + options);
     }
 
     private static Hop replace(Situation s, MemberVersion to, List<String> commands) {

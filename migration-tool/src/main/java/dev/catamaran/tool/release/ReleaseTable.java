@@ -39,6 +39,7 @@ record ReleaseTable(
             String patches,
             @Nullable Map<String, ReleaseRange> from,
             Optional<String> supported,
+            Optional<String> untested,
             Optional<String> tested,
             boolean preferred,
             Optional<Seconds> seconds) {

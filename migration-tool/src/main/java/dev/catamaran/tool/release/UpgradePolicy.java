@@ -7,6 +7,7 @@ import dev.catamaran.judgement.MemberVersion;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -220,21 +221,31 @@ public final class UpgradePolicy {
     }
 
     /** The obstacle that {@code --accept untested-target} removes. */
-    public static Optional<Obstacle> untested(MemberVersion target) {
-        return isSupported(target)
+    public static Optional<Obstacle> untested(Strategy strategy, MemberVersion target) {
+        return isSupported(strategy, target)
                         || Stream.of(Strategy.values()).noneMatch(one -> canEndAt(one, target))
                 ? Optional.empty()
                 : refuse(
                         UNTESTED_TARGET,
-                        "the driver has not run to Nacos %s. The tested targets are %s"
-                                .formatted(target, String.join(", ", NacosReleases.TESTED)),
+                        "the driver has not run to Nacos %s with the %s strategy. The tested targets are %s"
+                                .formatted(
+                                        target,
+                                        strategy.key(),
+                                        NacosReleases.TESTED.stream()
+                                                .filter(
+                                                        one ->
+                                                                isSupported(
+                                                                        strategy,
+                                                                        NacosReleases.version(one)))
+                                                .collect(Collectors.joining(", "))),
                         "take one of those. Or read the target's upgrade notes, and give --accept "
                                 + UNTESTED_TARGET);
     }
 
-    private static boolean isSupported(MemberVersion target) {
+    private static boolean isSupported(Strategy strategy, MemberVersion target) {
         return ReleaseTable.CURRENT
                 .minorOf(target)
+                .filter(minor -> !minor.untested().equals(Optional.of(strategy.key())))
                 .flatMap(ReleaseTable.Minor::supported)
                 .filter(first -> NacosReleases.version(first).compareTo(target) <= 0)
                 .isPresent();

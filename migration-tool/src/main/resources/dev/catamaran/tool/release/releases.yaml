@@ -7,6 +7,7 @@
 #   patches:    the published releases
 #   from:       for each strategy that can end at this release, where it can begin
 #   supported:  the first patch that is a target without --accept untested-target
+#   untested:   a strategy that needs that option for every patch
 #   tested:     the patch that the scenarios run
 #   preferred:  routes and advice name its newest patch
 #   seconds:    of a start and a stop, at three servers on two cores; else as the release before
@@ -44,14 +45,17 @@ releases:
   - patches: 3.0.0 3.0.1 3.0.2 3.0.3
     from: {rolling: 2.2.3, single: 1.3.0, offline: 1.3.0}
     supported: 3.0.3
+    untested: offline
     tested: 3.0.3
   - patches: 3.1.0 3.1.1 3.1.2
     from: {rolling: 2.2.3, single: 1.3.0, offline: 1.3.0}
     supported: 3.1.0
+    untested: offline
     tested: 3.1.1
   - patches: 3.2.0 3.2.1 3.2.2 3.2.3 3.2.4
     from: {rolling: 2.5.0, single: 1.3.0, offline: 1.3.0}
     supported: 3.2.2
+    untested: offline
     tested: 3.2.4
     preferred: true
   # It does not migrate the configs of the default namespace.

@@ -54,8 +54,7 @@ class ConfigClientIT {
     private static void checkConfig(ConfigClient client, ConfigKey key) throws IOException {
         assertThat(client.read(key)).isEmpty();
         assertThat(client.readBeta(key)).isEmpty();
-        Config.Details details =
-                client.kind().isV3() ? null : new Config.Details("u", "e", "s");
+        Config.Details details = client.kind().isV3() ? null : new Config.Details("u", "e", "s");
         // 1 MB, which would be 3 MB if it were escaped as usual
         String large = " a=1+2&b=100%; \r\n" + "配置".repeat(175_000) + "\r\n";
         Config config = new Config(key, large, "yaml", "说明", "b,a", "shop", details);

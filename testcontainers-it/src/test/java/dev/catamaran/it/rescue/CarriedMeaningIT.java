@@ -1,7 +1,5 @@
 package dev.catamaran.it.rescue;
 
-import dev.catamaran.tool.release.Trait;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
@@ -33,6 +31,7 @@ import dev.catamaran.tool.live.nacos.ServerReply;
 import dev.catamaran.tool.records.ExportFile;
 import dev.catamaran.tool.records.ExportHeader;
 import dev.catamaran.tool.records.RecordSet;
+import dev.catamaran.tool.release.Trait;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -89,8 +88,7 @@ class CarriedMeaningIT {
                 ServiceEntry.of(ServiceRecord.of(WEB, 0.5f, Map.of()).withEphemeral(true));
         String file = export("source", db("page not found"), web);
         expect(0, "every record was read back", "migrate", "--from", file, "--to", url);
-        ServerReply provider =
-                server.call(ephemeralRegistration(Detection.of(server).isV3()));
+        ServerReply provider = server.call(ephemeralRegistration(Detection.of(server).isV3()));
         assertThat(provider.isOk()).as(provider.text()).isTrue();
 
         RegistryWriter writer = new RegistryWriter(server, Detection.of(server));

@@ -11,9 +11,13 @@ final class DisturbedDump {
     static final String OPTION = "disturbed-dump";
 
     private static final int CONFIGS = 4_000;
-    private static final String ALL = "cs/configs?tenant=shop&group=MANY&dataId=c[1-%d]".formatted(CONFIGS);
+    private static final String ALL =
+            "cs/configs?tenant=shop&group=MANY&dataId=c[1-%d]".formatted(CONFIGS);
 
-    /** Pauses the host's next server once, for longer than an election timeout, in the middle of its dump. */
+    /**
+     * Pauses the host's next server once, for longer than an election timeout, in the middle of its
+     * dump.
+     */
     private static final String PAUSE =
             """
             servers() { pgrep -f 'java .*nacos[.]home=/opt/nacos '; }
@@ -21,7 +25,8 @@ final class DisturbedDump {
             until pid=$(servers) && [ "$pid" != "$old" ]; do sleep 0.5; done
             until files=$(ls -f /opt/nacos/data/tenant-config-data/shop/MANY | wc -l); [ $files -gt 300 ] && [ $files -lt %d ]; do sleep 0.02; done
             kill -STOP $pid; sleep 8; kill -CONT $pid
-            """.formatted(CONFIGS);
+            """
+                    .formatted(CONFIGS);
 
     private final HostsSetup run;
     private final SingleServerScenario content;
@@ -35,12 +40,23 @@ final class DisturbedDump {
         content.seed();
         content.shell("call POST '%s&content=kept' -Z --parallel-max 8 >/dev/null".formatted(ALL));
         for (int host : Hosts.NUMBERS) {
-            run.hosts.on(host, "cat >/root/pause.sh <<'END'\n%sEND\nsystemd-run sh /root/pause.sh".formatted(PAUSE));
+            run.hosts.on(
+                    host,
+                    "cat >/root/pause.sh <<'END'\n%sEND\nsystemd-run sh /root/pause.sh"
+                            .formatted(PAUSE));
         }
-        run.softly.assertThat(run.upgrade(run.row.to())).as("the driver's repair").contains("A restart writes the files again");
+        run.softly
+                .assertThat(run.upgrade(run.row.to()))
+                .as("the driver's repair")
+                .contains("A restart writes the files again");
         for (String server : run.servers()) {
-            String read = "curl --noproxy '*' -sm 20 -H \"Authorization: Bearer $token\" 'http://%s/nacos/v1/%s' | grep -o kept | wc -l";
-            run.softly.assertThat(content.shell(read.formatted(server, ALL))).as("the configs that %s serves", server).isEqualTo("" + CONFIGS);
+            String read =
+                    "curl --noproxy '*' -sm 20 -H \"Authorization: Bearer $token\""
+                            + " 'http://%s/nacos/v1/%s' | grep -o kept | wc -l";
+            run.softly
+                    .assertThat(content.shell(read.formatted(server, ALL)))
+                    .as("the configs that %s serves", server)
+                    .isEqualTo("" + CONFIGS);
         }
     }
 }

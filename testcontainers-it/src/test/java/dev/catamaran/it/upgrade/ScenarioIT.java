@@ -51,8 +51,8 @@ class ScenarioIT {
                     } else if (row.has(InterruptedRoll.OPTION)) {
                         new InterruptedRoll((HostsSetup) run).play();
                     } else if (row.has(DisturbedDump.OPTION)) {
-new DisturbedDump((HostsSetup) run).play();
-} else if (row.direction().equals("restart")) {
+                        new DisturbedDump((HostsSetup) run).play();
+                    } else if (row.direction().equals("restart")) {
                         run.restart();
                     } else if (row.isOffline()) {
                         new OfflineScenario(run).play();

@@ -195,7 +195,7 @@ public record Route(List<Leg> legs) {
                 .map(Finding::noWay)
                 .or(
                         () ->
-                                UpgradePolicy.untested(run.to())
+                                UpgradePolicy.untested(run.strategy(), run.to())
                                         .filter(one -> !accepted.contains(one.id()))
                                         .map(
                                                 one ->

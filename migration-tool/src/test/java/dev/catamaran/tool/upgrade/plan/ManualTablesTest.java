@@ -62,7 +62,7 @@ class ManualTablesTest {
                                 from -> UpgradePolicy.obstacle(new Run(method, from, to)).isEmpty(),
                                 " or later");
                 String needs =
-                        UpgradePolicy.untested(to)
+                        UpgradePolicy.untested(method, to)
                                 .map(one -> "`--accept " + one.id() + "`")
                                 .orElse("");
                 if (!sources.isEmpty()) {
