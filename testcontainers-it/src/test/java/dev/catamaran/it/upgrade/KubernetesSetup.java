@@ -200,6 +200,10 @@ final class KubernetesSetup extends ContainerSetup {
     @Override
     void afterUpgrade() throws IOException {
         attempt(this::assertReadyAndInService);
+        if (row.has("admin-role")) {
+            // the test has granted these, as a cluster's administrator would
+            node.shell("kubectl delete role,rolebinding nacos-upgrade-filter");
+        }
         softly.assertThat(node.shell("kubectl get jobs,roles,pdb,configmaps,statefulsets -o name"))
                 .as("what the driver leaves")
                 .doesNotContain("upgrade", "companion");
