@@ -17,7 +17,7 @@ public record Git(Path root) {
         Git git = new Git(root);
         assumeTrue(
                 Boolean.getBoolean("require.programs")
-                        || !git.shell("command -v git; true").isBlank(),
+                        || !git.shell("command -v git || true").isBlank(),
                 "needs git");
         git.shell("git init -q");
         return git;
