@@ -641,6 +641,8 @@ class SettingsReportTest {
     void codeInsideTheJarIsLostUntilTheTargetHasIt(
             String name, String service, String provider, boolean lost) throws Exception {
         release = "2.2.3";
+        String pom = "META-INF/maven/com.alibaba.nacos/%s/pom.properties";
+        byte[] version = ("version=" + release).getBytes(UTF_8);
         ByteArrayOutputStream library = new ByteArrayOutputStream();
         try (ZipOutputStream zip = new ZipOutputStream(library)) {
             zip.putNextEntry(
@@ -649,15 +651,17 @@ class SettingsReportTest {
                                     ? "META-INF/spring.factories"
                                     : "META-INF/services/com.alibaba.nacos.plugin." + service));
             zip.write(("# licence\r\n" + provider + "\r\n").getBytes(UTF_8));
+            if (name.equals("default-auth")) {
+                zip.putNextEntry(new ZipEntry(pom.formatted(name)));
+                zip.write(version);
+            }
         }
+        inJar.put(pom.formatted("nacos-console"), version);
         inJar.put("BOOT-INF/lib/" + name + "-1.0.jar", library.toByteArray());
         ProcessSettings process = process("", "", "");
         assertThat(report(process).lostPlugins()).hasSize(lost ? 1 : 0);
         write("nacos-2.5.1/plugins/" + name + "-2.0.jar", "");
         assertThat(report(process).lostPlugins()).isEmpty();
-        environment.put(
-                "CATAMARAN_VIA_FOLDERS", CompanionFiles.distribution(folder, "2.3.2") + "\n");
-        assertThat(report(process).lostPlugins()).as("on the way").hasSize(lost ? 1 : 0);
     }
 
     @Test

@@ -28,13 +28,28 @@ class SecurityStateTest {
         "3.2.3, true, true, ''",
         "3.2.4, false, true, ''"
     })
-    void anAdvisoryNeedsItsReleaseAndItsCondition(
+    void aCriticalAdvisoryNeedsItsReleaseAndItsCondition(
             String release, boolean authenticates, boolean isCluster, String expected) {
         Set<Exposure> exposures = authenticates ? Set.of() : Set.of(Exposure.NO_AUTHENTICATION);
         SecurityState state = new SecurityState(release, isCluster, exposures, Set.of());
 
-        assertThat(String.join(" ", state.advisories().stream().map(Advisory::id).toList()))
+        assertThat(
+                        String.join(
+                                " ",
+                                state.advisories().stream()
+                                        .filter(Advisory::isCritical)
+                                        .map(Advisory::id)
+                                        .toList()))
                 .isEqualTo(expected);
+    }
+
+    @Test
+    void thePreferredPatchesHaveOnlyLesserHoles() {
+        assertThat(cluster("2.5.5").advisories())
+                .map(Advisory::id)
+                .containsExactly("open-raft-port", "lasting-tokens");
+        assertThat(cluster("3.2.4").advisories()).isNotEmpty().noneMatch(Advisory::isCritical);
+        assertThat(cluster("3.3.2").advisories()).isEmpty();
     }
 
     @Test
@@ -48,6 +63,13 @@ class SecurityStateTest {
                                 assertThat(closed)
                                         .contains("closed: raft-deserialization", "user agent")
                                         .doesNotContain("token secret"),
+                        lesser ->
+                                assertThat(lesser)
+                                        .contains(
+                                                "still open: tomcat-and-jackson",
+                                                "open-raft-port",
+                                                "upgrade to Nacos 3.3.2")
+                                        .doesNotContain("raft-deserialization"),
                         open ->
                                 assertThat(open)
                                         .contains(
