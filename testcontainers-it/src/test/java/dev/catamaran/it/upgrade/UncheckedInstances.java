@@ -91,7 +91,9 @@ final class UncheckedInstances {
                         "9",
                         "ephemeral",
                         "false"));
-        NacosApi.Reply reply = server.send(method, path, query);
+        // with another agent, init would take the test for a script whose writes must not wait
+        NacosApi.Reply reply =
+                server.send(method, path, query, Map.of("User-Agent", "Catamaran-Test"));
         if (!reply.isOk()) {
             throw new IOException(method + " " + path + ": " + reply);
         }
