@@ -279,7 +279,7 @@ public record UpgradeCheck(
         if (!lesser.isEmpty()) {
             notes.add(
                     SecurityNotes.PREFIX
-                            + "Nacos %s has lesser known holes: %s. See docs/reference/advisories.md."
+                            + "Nacos %s has known holes that are not critical: %s. See docs/reference/advisories.md."
                                     .formatted(last.orElseThrow(), String.join(", ", lesser)));
         }
         for (Advisory advisory : advisories.stream().filter(Advisory::isCritical).toList()) {

@@ -62,7 +62,10 @@ public final class NewRoute {
         Optional<MemberVersion> from = NacosReleases.reported(running);
         for (TargetPlugins named : targets) {
             Optional<MemberVersion> to = releases.in(named.release());
-            if (from.isEmpty() || to.isEmpty()) {
+            // a file that names only the running release serves restart and secure
+            if (from.isEmpty()
+                    || to.isEmpty()
+                    || (targets.size() == 1 && from.get().compareTo(to.get()) == 0)) {
                 return;
             }
             List<MemberVersion> available =

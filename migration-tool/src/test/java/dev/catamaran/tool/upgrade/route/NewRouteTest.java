@@ -69,6 +69,18 @@ class NewRouteTest {
     }
 
     @Test
+    void theRunningReleaseGivesAFileForRestarts() throws Exception {
+        for (Strategy strategy : List.of(Strategy.ROLLING, Strategy.SINGLE, Strategy.OFFLINE)) {
+            NewRoute route = plan(strategy, "2.5.5", "nacos:v2.5.5", List.of());
+
+            assertThat(findings).isEmpty();
+            assertThat(route.target()).isEqualTo("nacos:v2.5.5");
+        }
+        plan(Strategy.ROLLING, "2.5.5", "nacos:v2.5.2", List.of());
+        assertThat(findings).isNotEmpty();
+    }
+
+    @Test
     void eachMissingArchiveIsNamed() throws Exception {
         plan(Strategy.STAGED, "1.4.8", "/3.3.2/nacos-server-3.3.2.zip", List.of());
 
