@@ -8,7 +8,6 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the pause of Nacos's expiry and health checks must not cause. */
 class PausedChecksTest {
@@ -61,28 +60,33 @@ class PausedChecksTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void anInstanceThatComesBackIsRemovedUnlessItSendsHeartbeats(boolean sendsHeartbeats) {
+    @CsvSource({
+        "deployed, true, true",
+        "deployed, false, false",
+        "public##CATAMARAN_UPGRADE@@ephemeral-1/127.0.0.2:9#DEFAULT, false, true"
+    })
+    void anInstanceThatComesBackIsRemovedUnlessItSendsHeartbeatsOrIsAProbe(
+            String instance, boolean sendsHeartbeats, boolean stays) {
         Simulation run = cluster("2.4.3");
         SimulatedCluster cluster = run.cluster;
         run.until = Optional.of("roll-1");
         run.cluster.hook =
                 what -> {
                     if (what.startsWith("after start-new")) {
-                        cluster.ephemeral.add("deployed");
+                        cluster.ephemeral.add(instance);
                         cluster.advance(2_000);
-                        cluster.ephemeral.remove("deployed");
+                        cluster.ephemeral.remove(instance);
                         cluster.advance(2_000);
-                        cluster.ephemeral.add("deployed");
+                        cluster.ephemeral.add(instance);
                     }
                 };
         if (!sendsHeartbeats) {
-            cluster.restarts.silent.add("deployed");
+            cluster.restarts.silent.add(instance);
         }
 
         Result result = run.upgrade();
 
         assertThat(result.outcome()).as(result.message()).isEqualTo(Outcome.PAUSED);
-        assertThat(cluster.ephemeral.contains("deployed")).isEqualTo(sendsHeartbeats);
+        assertThat(cluster.ephemeral.contains(instance)).isEqualTo(stays);
     }
 }

@@ -105,7 +105,7 @@ public record Admission(
                 () -> observer.isSurelyUnlocked() ? List.of("no server lists it") : List.of();
         if (!observer.poll("this job's lock", Duration.ofSeconds(10), locked).isEmpty()) {
             throw new StepFailedException(
-                    "job %s has not ended, but no server has its lock, so another job has taken it over, or these addresses have been installed anew. Add --take-over to check and plan from the present state"
+                    "job %s has not ended, but no server has its lock. A restart may have lost the lock, another job may have taken over, or these addresses may have been installed anew. Add --take-over to check and plan from the present state"
                             .formatted(unfinished.orElseThrow().id()));
         }
     }

@@ -164,7 +164,7 @@ public final class UpgradeFileReader {
         }
         List<TargetPlugins> targets = new ArrayList<>();
         for (YamlValue item :
-                value.isList() ? value.list("a list of archives or images") : List.of(value)) {
+                value.isList() ? value.list("at least one archive or image") : List.of(value)) {
             YamlValue plugins =
                     item.isMap() ? item.map(List.of("release", "plugins")).get("plugins") : null;
             if (targets.isEmpty() && firstPlugins != null) {
