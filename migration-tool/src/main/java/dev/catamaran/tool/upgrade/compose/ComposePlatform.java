@@ -316,7 +316,7 @@ public final class ComposePlatform extends EnginePlatform {
     public List<String> summaryLines() {
         Path source = workspace.sources().get(0);
         return List.of(
-                "OwnDefinition:  still open. Merge %s into your Compose file, append secrets.env to its .env, and then run catamaran upgrade handover with the same file."
+                "Handover:  still open. Merge %s into your Compose file, append secrets.env to its .env, and then run catamaran upgrade handover with the same file."
                         .formatted(workspace.folder().resolve("compose.changes.yaml")),
                 "Warning:   until then, do not run docker compose up on %s. The old file would start the old release again, perhaps without your data, and a changed one would restart the servers without protection."
                         .formatted(source));

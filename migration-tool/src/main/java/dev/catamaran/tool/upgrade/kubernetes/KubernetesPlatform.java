@@ -662,7 +662,7 @@ public final class KubernetesPlatform implements ServerControl {
                     + " and a helm upgrade --atomic that fails before one has succeeded.";
         return RolloutHold.isOpen(live)
                 ? List.of(
-                        "OwnDefinition:  still open, so no new template replaces a pod. Apply the files in %s with your own tool, and then run catamaran upgrade handover with the same file."
+                        "Handover:  still open, so no new template replaces a pod. Apply the files in %s with your own tool, and then run catamaran upgrade handover with the same file."
                                 .formatted(files),
                         warning)
                 : List.of(warning);

@@ -298,7 +298,7 @@ class KubernetesScenarioTest extends ScenarioContract {
                 .extracting(pod -> pod.server().orElseThrow().release())
                 .containsOnly("2.5.2");
         assertThat(setup.control.summaryLines())
-                .anyMatch(line -> line.startsWith("OwnDefinition:  still open"));
+                .anyMatch(line -> line.startsWith("Handover:  still open"));
     }
 
     /**
