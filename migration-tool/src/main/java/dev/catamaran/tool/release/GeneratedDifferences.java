@@ -2,8 +2,11 @@ package dev.catamaran.tool.release;
 
 import dev.catamaran.judgement.MemberVersion;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -46,9 +49,36 @@ public record GeneratedDifferences(String from, String to, boolean hasAdapter) {
         }
     }
 
-    private static final List<Row> ROWS = load();
+    private static final Map<String, List<Row>> ROWS =
+            load().stream().collect(Collectors.groupingBy(Row::kind));
+
     private static final List<MemberVersion> MEASURED =
-            ROWS.get(0).cells.stream().map(NacosReleases::version).toList();
+            rows("release")
+                    .limit(1)
+                    .flatMap(row -> row.cells.stream())
+                    .map(NacosReleases::version)
+                    .toList();
+
+    private static final Map<String, List<Row>> PLAIN_ROUTES =
+            rows("route").collect(Collectors.groupingBy(Row::name));
+
+    /** A mapping can take any method, written {@code *}, and have variables in its path. */
+    private static final List<Map.Entry<Pattern, Row>> VARIABLE_ROUTES =
+            rows("route")
+                    .filter(row -> row.name.contains("*") || row.name.contains("{"))
+                    .map(
+                            row ->
+                                    Map.entry(
+                                            Pattern.compile(
+                                                    Pattern.quote(row.name)
+                                                            .replaceAll(
+                                                                    "\\*|\\{\\w+}",
+                                                                    "\\\\E[^/ ?]+\\\\Q")),
+                                            row))
+                    .toList();
+
+    private static final Map<GeneratedDifferences, List<String>> REMOVED_ROUTES =
+            new ConcurrentHashMap<>();
 
     /** The parameters by which some release picks another handler for the same path. */
     public static List<String> selectors() {
@@ -82,6 +112,11 @@ public record GeneratedDifferences(String from, String to, boolean hasAdapter) {
         return rows("field").anyMatch(row -> row.name.equals(route + " " + field));
     }
 
+    /** Whether that holds for any field of the route's answer. */
+    public static boolean knowsFieldsOf(String route) {
+        return rows("field").anyMatch(row -> row.name.startsWith(route + " "));
+    }
+
     /** Whether the target serves a route such as {@code GET /path?show=all}. */
     public Route route(String route) {
         if (!route.matches("\\S+ /v\\d/.*")) {
@@ -103,11 +138,15 @@ public record GeneratedDifferences(String from, String to, boolean hasAdapter) {
 
     /** The routes of the running release that the target does not serve. */
     public List<String> removedRoutes() {
-        return rows("route")
-                .filter(row -> row.cells.get(floor(from)).equals(YES))
-                .map(Row::name)
-                .filter(route -> route(route) == Route.REMOVED)
-                .toList();
+        int running = floor(from);
+        return REMOVED_ROUTES.computeIfAbsent(
+                this,
+                any ->
+                        rows("route")
+                                .filter(row -> row.cells.get(running).equals(YES))
+                                .map(Row::name)
+                                .filter(route -> route(route) == Route.REMOVED)
+                                .toList());
     }
 
     /** The fields of this route's answer that the target leaves out, or gives another type. */
@@ -167,24 +206,25 @@ public record GeneratedDifferences(String from, String to, boolean hasAdapter) {
 
     /** The mapping that takes the call at a measured release, preferring one with a selector. */
     private static Optional<String> handler(String route, int release, boolean hasAdapter) {
-        String plain = route.replaceFirst("\\?.*", "");
-        return Stream.of(route, route.replaceFirst("=.*", "="), plain)
-                .flatMap(
-                        wanted ->
-                                rows("route")
-                                        .filter(row -> row.isServed(release, hasAdapter))
-                                        .map(Row::name)
-                                        .filter(mapping -> matches(mapping, wanted)))
+        return Stream.of(route, before(route, '=', "="), before(route, '?', ""))
+                .distinct()
+                .flatMap(GeneratedDifferences::mappings)
+                .filter(row -> row.isServed(release, hasAdapter))
+                .map(Row::name)
                 .findFirst();
     }
 
-    /** A mapping can take any method, written {@code *}, and have variables in its path. */
-    private static boolean matches(String mapping, String route) {
-        if (!mapping.contains("*") && !mapping.contains("{")) {
-            return mapping.equals(route);
-        }
-        return route.matches(
-                Pattern.quote(mapping).replaceAll("\\*|\\{\\w+}", "\\\\E[^/ ?]+\\\\Q"));
+    private static String before(String route, char separator, String ending) {
+        int end = route.indexOf(separator);
+        return end < 0 ? route : route.substring(0, end) + ending;
+    }
+
+    private static Stream<Row> mappings(String route) {
+        return Stream.concat(
+                PLAIN_ROUTES.getOrDefault(route, List.of()).stream(),
+                VARIABLE_ROUTES.stream()
+                        .filter(one -> one.getKey().matcher(route).matches())
+                        .map(Map.Entry::getValue));
     }
 
     private IntStream targets() {
@@ -208,7 +248,7 @@ public record GeneratedDifferences(String from, String to, boolean hasAdapter) {
     }
 
     private static Stream<Row> rows(String kind) {
-        return ROWS.stream().filter(row -> row.kind.equals(kind));
+        return ROWS.getOrDefault(kind, List.of()).stream();
     }
 
     private static List<Row> load() {

@@ -73,6 +73,8 @@ public enum Trait implements Predicate<MemberVersion> {
     CHECKS_ONLY_PLAIN_HOSTS,
     /** Whether it skips stored HTTP health checks whose path or headers it does not allow. */
     SKIPS_UNSAFE_HTTP_CHECKS,
+    /** Whether its start probes persistent instances by TCP before it has read their checker. */
+    PROBES_UNCHECKED_INSTANCES,
     /** Whether {@code catamaran schema} knows its tables. */
     HAS_KNOWN_TABLES,
     /** Whether it has permissions, and lets the operator choose the ID of a namespace. */

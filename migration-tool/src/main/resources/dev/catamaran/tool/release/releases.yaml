@@ -95,6 +95,7 @@ traits:
   checks-parameters: 2.3.0
   checks-only-plain-hosts: 2.5.4 until 3.0.0, 3.2.4
   skips-unsafe-http-checks: 2.5.5 until 3.0.0, 3.3.0
+  probes-unchecked-instances: 2.0.0 until 3.3.0
 
   has-known-tables: 1.1.0 until 3.1.0
   has-permissions: 1.2.0

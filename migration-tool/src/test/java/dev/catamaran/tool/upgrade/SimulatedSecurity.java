@@ -19,8 +19,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -125,6 +127,9 @@ final class SimulatedSecurity implements StoredVariables {
         servers.get(address).logsSecrets = false;
     }
 
+    /** The settings are read again and again for five simulated hours. */
+    private static final Map<String, JsonNode> PARSED = new ConcurrentHashMap<>();
+
     String value(String address, String key) {
         return value(servers.get(address), key, cluster.nowMs());
     }
@@ -132,20 +137,21 @@ final class SimulatedSecurity implements StoredVariables {
     private String value(Server server, String key, long nowMs) {
         String text =
                 inContainers
-                        ? JsonMapper.shared()
-                                .readTree(server.variables.get(JSON))
+                        ? PARSED.computeIfAbsent(
+                                        server.variables.get(JSON), JsonMapper.shared()::readTree)
                                 .path(key)
                                 .asString()
                         : server.file.getOrDefault(key, "");
-        Map<String, String> known = new HashMap<>(server.file);
-        known.putAll(server.variables);
-        if (nowMs < server.pausedUntilMs) {
-            known.put(SecuritySettings.liveKey(ENABLED), "false");
-        }
         for (Matcher found = INNERMOST.matcher(text);
                 found.find();
                 found = INNERMOST.matcher(text)) {
-            text = text.replace(found.group(), known.getOrDefault(found.group(1), found.group(2)));
+            String name = found.group(1);
+            boolean isPaused =
+                    nowMs < server.pausedUntilMs && name.equals(SecuritySettings.liveKey(ENABLED));
+            String known =
+                    server.variables.getOrDefault(
+                            name, server.file.getOrDefault(name, found.group(2)));
+            text = text.replace(found.group(), isPaused ? "false" : known);
         }
         return text;
     }
@@ -165,18 +171,18 @@ final class SimulatedSecurity implements StoredVariables {
                 !servers.isEmpty() && lookedAtMs + LOOK_MS <= cluster.nowMs();
                 lookedAtMs += LOOK_MS) {
             long now = lookedAtMs + LOOK_MS;
-            List<Server> guarded =
+            List<String> secretsInForce =
                     servers.values().stream()
                             .filter(one -> value(one, ENABLED, now).equals("true"))
+                            .map(one -> value(one, TOKEN_SECRET, now))
                             .toList();
-            openMs += guarded.size() < servers.size() ? LOOK_MS : 0;
+            openMs += secretsInForce.size() < servers.size() ? LOOK_MS : 0;
             for (Application application : applications) {
-                if (guarded.stream()
+                if (secretsInForce.stream()
                         .anyMatch(
-                                one ->
+                                secret ->
                                         now > application.expiresAtMs
-                                                || !value(one, TOKEN_SECRET, now)
-                                                        .equals(application.secret))) {
+                                                || !secret.equals(application.secret))) {
                     refusedCalls++;
                 }
                 if (now >= application.renewAtMs) {
@@ -189,16 +195,16 @@ final class SimulatedSecurity implements StoredVariables {
     SecurityState state(String address, String release) {
         Set<Exposure> open = new TreeSet<>();
         if (servers.containsKey(address)) {
-            boolean guarded = value(address, ENABLED).equals("true");
+            boolean secretsInForce = value(address, ENABLED).equals("true");
             Map.of(
                             Exposure.NO_AUTHENTICATION,
-                            !guarded,
+                            !secretsInForce,
                             Exposure.TOKEN_SECRET,
                             value(address, TOKEN_SECRET).equals(PUBLISHED),
                             Exposure.SERVER_IDENTITY,
-                            guarded && value(address, IDENTITY).equals(PUBLISHED),
+                            secretsInForce && value(address, IDENTITY).equals(PUBLISHED),
                             Exposure.USER_AGENT,
-                            guarded && value(address, TRUSTED_AGENT).equals("true"),
+                            secretsInForce && value(address, TRUSTED_AGENT).equals("true"),
                             Exposure.ACTUATOR,
                             servers.get(address).showsHeap)
                     .forEach(

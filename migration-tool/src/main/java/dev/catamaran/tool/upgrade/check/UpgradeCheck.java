@@ -7,6 +7,7 @@ import dev.catamaran.tool.release.Advisory;
 import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.release.ReleaseDifferences;
 import dev.catamaran.tool.release.Strategy;
+import dev.catamaran.tool.release.Trait;
 import dev.catamaran.tool.release.UpgradePolicy;
 import dev.catamaran.tool.security.Exposure;
 import dev.catamaran.tool.security.SecurityState;
@@ -20,6 +21,7 @@ import dev.catamaran.tool.upgrade.plan.Baseline;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
 import dev.catamaran.tool.upgrade.plan.Client;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
+import dev.catamaran.tool.upgrade.plan.Edits;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import dev.catamaran.tool.upgrade.plan.Inventory;
 import dev.catamaran.tool.upgrade.plan.Step;
@@ -154,7 +156,9 @@ public record UpgradeCheck(
                 new ArrayList<>(staged ? List.of(ReleaseDifferences.MEMBER) : List.of());
         targets.addAll(result.releases());
         if (healthy) {
-            result = result.and(security(targets, accepted));
+            result =
+                    result.and(security(targets, accepted))
+                            .withNotes(healthNote(inventory, result.releases()));
             TargetCheck needs = readTargets(cluster, result, accepted);
             result =
                     result.and(
@@ -345,6 +349,20 @@ public record UpgradeCheck(
                     i == 0 ? "plugins" : "the plugins of " + release + " under then");
         }
         return check;
+    }
+
+    /** The driver repairs this after its own restarts, but cannot after the operator's. */
+    private static List<String> healthNote(Optional<Inventory> inventory, List<String> releases) {
+        Set<String> unchecked = Edits.of(inventory.stream().toList()).health().keySet();
+        String note =
+                "A later start of Nacos %s can mark persistent instances without a health checker"
+                        + " as unhealthy for good: %s. Nacos 3.3 does not.";
+        return releases.stream()
+                .reduce((earlier, later) -> later)
+                .filter(last -> Trait.PROBES_UNCHECKED_INSTANCES.test(last) && !unchecked.isEmpty())
+                .map(last -> CheckResult.CALLERS + note.formatted(last, Baseline.some(unchecked)))
+                .stream()
+                .toList();
     }
 
     private static List<String> parameterCheckNote(Inventory inventory) {

@@ -109,7 +109,11 @@ public record HostsInit(
                                     .formatted(
                                             address, SavedText.visible(obstacle), Hosts.SEPARATE);
                 }
-                String release = strategy.hasMembers() ? "2" : target.orElse("");
+                // each job of a route unpacks its target into the same folder
+                String release =
+                        route.hasSeveralJobs()
+                                ? "next"
+                                : strategy.hasMembers() ? "2" : target.orElse("");
                 nodes.append(node(address, destination, facts, release, nacos2Archive));
             }
         }

@@ -62,6 +62,13 @@ public final class CallerImpact {
         CheckResult others = CheckResult.ofNotes(behaviors.notes());
         Set<String> metrics = new HashSet<>(usage.metrics());
         Set<String> namedRoutes = new HashSet<>();
+        List<String> releases =
+                targets.stream().filter(to -> !to.equals(ReleaseDifferences.MEMBER)).toList();
+        for (int i = 1; i < releases.size(); i++) {
+            findings.addAll(
+                    new RouteImpact(releases.get(i - 1), releases.get(i), usage, namedRoutes)
+                            .changedFields());
+        }
         for (String from : running) {
             for (String to : targets) {
                 RouteImpact routes = new RouteImpact(from, to, usage, namedRoutes);
@@ -190,6 +197,8 @@ public final class CallerImpact {
                         .anyMatch(change -> change.calls().matcher(call.text()).find())
                 || (accepted.contains(RouteImpact.REMOVED)
                         && GeneratedDifferences.isEverRemoved(route))
+                || (accepted.contains(RouteImpact.FIELDS)
+                        && GeneratedDifferences.knowsFieldsOf(route))
                 || (accepted.contains(NamespaceImpact.CHANGED)
                         && NamespaceImpact.ALIASES.contains(call.namespace()));
     }

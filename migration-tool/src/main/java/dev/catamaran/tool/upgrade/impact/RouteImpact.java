@@ -29,6 +29,7 @@ import java.util.function.Predicate;
  */
 record RouteImpact(String from, String to, Usage usage, Set<String> named) {
     static final String REMOVED = "route-removed";
+    static final String FIELDS = "fields-changed";
 
     /** A load balancer polls a health route; a person or a start script gets a few answers. */
     private static final int POLLING_CALLS = 10;
@@ -86,7 +87,7 @@ record RouteImpact(String from, String to, Usage usage, Set<String> named) {
                 notes.add(describe("requires " + login + " for", route, calls) + ".");
             }
             if (!to.equals(ReleaseDifferences.MEMBER) && !isRemoved(route)) {
-                changedFields(route, calls).ifPresent(notes::add);
+                changedFields(route, calls).ifPresent(change -> notes.add(change + "."));
             }
         }
         if (!to.equals(ReleaseDifferences.MEMBER)) {
@@ -139,14 +140,29 @@ record RouteImpact(String from, String to, Usage usage, Set<String> named) {
                         .changedFields(route).stream()
                                 .filter(field -> named.add(route + " " + field))
                                 .toList();
-        List<LoggedCall> readers =
-                calls.stream().filter(call -> !call.userAgent().matches(TOLERANT_AGENTS)).toList();
+        List<LoggedCall> readers = calls.stream().filter(LoggedCall::mayReadAnyField).toList();
         String change =
                 "drops or changes the fields %s in the answer of"
                         .formatted(String.join(", ", fields));
         return fields.isEmpty() || readers.isEmpty()
                 ? Optional.empty()
-                : Optional.of(describe(change, route, readers) + ".");
+                : Optional.of(describe(change, route, readers));
+    }
+
+    /** For a later job of a route, whose trial would stop only after the jobs before it. */
+    List<Finding> changedFields() {
+        List<Finding> findings = new ArrayList<>();
+        for (List<LoggedCall> calls : callsByRoute()) {
+            String route = CallerImpact.route(calls.get(0));
+            String remedy = "make sure that these callers do not need those fields";
+            changedFields(route, calls)
+                    .filter(any -> !isRemoved(route))
+                    .ifPresent(
+                            evidence ->
+                                    findings.add(
+                                            CallerImpact.finding(FIELDS, evidence, remedy, calls)));
+        }
+        return findings;
     }
 
     /** One note for all the routes of these calls that have the property. */

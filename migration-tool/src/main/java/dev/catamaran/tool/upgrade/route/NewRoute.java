@@ -41,6 +41,10 @@ public final class NewRoute {
         return Stream.concat(via.stream(), targets.stream().map(TargetPlugins::release)).toList();
     }
 
+    public boolean hasSeveralJobs() {
+        return targets.size() > 1;
+    }
+
     /** Says which route was chosen. */
     public List<String> notes() {
         return notes;
@@ -135,7 +139,7 @@ public final class NewRoute {
             text.append("\nplugins:\n");
             targets.get(0).jars().forEach(jar -> text.append("  - " + YamlText.quoted(jar) + "\n"));
         }
-        if (targets.size() > 1) {
+        if (hasSeveralJobs()) {
             text.append(
                     "\n"
                         + "# Once the target runs everywhere, one more job goes on to each of these"

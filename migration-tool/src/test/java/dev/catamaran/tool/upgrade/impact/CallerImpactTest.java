@@ -36,6 +36,8 @@ class CallerImpactTest {
     @ParameterizedTest
     @CsvSource({"1.3.2", "1.4.3", "2.0.3", "2.2.3", "2.4.3", "2.5.1", "3.0.3"})
     void ordinaryApplicationsGetNoFinding(String from) {
+        // these calls come from curl, and 3.x drops a field of the instance list
+        accepted.add("fields-changed");
         config("", "a");
         grant("shop", "writers", ":*:*", "rw");
         grant("report", "readers", ":*:*", "r");
@@ -46,6 +48,32 @@ class CallerImpactTest {
         listen("", true);
 
         assertThat(findings(from, "member", "2.5.1", "2.5.2", "3.1.1")).isEmpty();
+    }
+
+    @Test
+    void aFieldThatALaterJobDropsIsAskedBeforeTheFirstJob() {
+        LoggedCall script =
+                new LoggedCall(
+                        "GET",
+                        "/v1/ns/instance/list",
+                        Map.of("serviceName", "shop"),
+                        200,
+                        "127.0.0.5",
+                        "curl/8.1",
+                        Optional.of(SEEN),
+                        3);
+        calls.add(script);
+        hasAdapter = true;
+
+        assertThat(findings("2.2.3", "2.5.5")).isEmpty();
+        assertThat(findings("2.2.3", "2.5.5", "3.2.4"))
+                .singleElement()
+                .asString()
+                .contains("fields-changed", "allIPs", "Nacos 3.2.4", "curl/8.1");
+
+        accepted.add("fields-changed");
+        assertThat(findings("2.2.3", "2.5.5", "3.2.4")).isEmpty();
+        assertThat(CallerImpact.isAccepted(script, accepted)).isTrue();
     }
 
     @Test
@@ -215,6 +243,7 @@ class CallerImpactTest {
 
     @Test
     void servicesInTheNamespaceNullNeedTheirOwnPermissionOn3x() {
+        accepted.add("fields-changed");
         grant("shop", "apps", ":*:*", "rw");
         call("/v1/ns/instance/list", Map.of("namespaceId", "null"), 1, SEEN);
         assertThat(findings("1.4.3", "2.5.2", "3.1.1"))
