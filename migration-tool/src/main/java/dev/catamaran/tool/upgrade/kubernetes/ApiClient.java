@@ -94,12 +94,16 @@ class ApiClient implements ObjectReader {
             tls.init(null, trust.getTrustManagers(), null);
             String host = System.getenv().getOrDefault("KUBERNETES_SERVICE_HOST", "");
             String port = System.getenv("KUBERNETES_SERVICE_PORT");
-            String literal = host.contains(":") ? "[" + host + "]" : host;
-            URI server = URI.create("https://" + literal + ":" + port);
+            URI server = URI.create("https://" + inUrl(host) + ":" + port);
             return new ApiClient(tls, server, ACCOUNT.resolve("token"), target, execLimit);
         } catch (GeneralSecurityException e) {
             throw new IOException("the cluster's certificate cannot be used: " + e.getMessage(), e);
         }
+    }
+
+    /** A host as it stands in a URL. */
+    static String inUrl(String host) {
+        return host.contains(":") ? "[" + host + "]" : host;
     }
 
     @Override
@@ -240,6 +244,12 @@ class ApiClient implements ObjectReader {
     Map<String, String> variables(String pod, String container)
             throws IOException, InterruptedException {
         return Workload.parseVariables(shell(pod, container).text(Workload.PRINT_VARIABLES));
+    }
+
+    /** Runs a script whose output is not needed. */
+    void exec(String pod, String container, String script, Optional<Path> input)
+            throws IOException, InterruptedException {
+        exec(pod, container, script, input, OutputStream.nullOutputStream());
     }
 
     /** Runs {@code sh -c SCRIPT} in a container, with a file as its standard input. */

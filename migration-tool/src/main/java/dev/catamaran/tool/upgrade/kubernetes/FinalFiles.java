@@ -46,6 +46,11 @@ final class FinalFiles {
 
     private FinalFiles() {}
 
+    /** Where the operator finds a final file or folder. */
+    static String path(Kubernetes target, String name) {
+        return target.dir() + "/" + Workspace.FINAL + "/" + name;
+    }
+
     /** The files' texts by their names. The StatefulSet and its Services are the upgraded ones. */
     static Map<String, String> of(
             JsonNode statefulSet, List<JsonNode> services, JsonNode secret, String image) {
@@ -282,7 +287,7 @@ final class FinalFiles {
                     # The plugins and the claim that the driver has added, if any. A new installation needs them first.
                     # Apply them with kubectl apply --server-side, since plugins are too large for an annotation or a Helm release.
                     """
-                            + documents(added.isEmpty() ? List.of(emptyList()) : added));
+                            + documents(added.isEmpty() ? List.of(Json.listOf(added)) : added));
             files.put(
                     FOLDER + "/from-" + earlierRelease + "/kustomization.yaml",
                     component(before, after, services));
@@ -292,20 +297,13 @@ final class FinalFiles {
             return files;
         }
 
-        private static JsonNode emptyList() {
-            return Json.of(Map.of("apiVersion", "v1", "kind", "List", "items", List.of()));
-        }
-
         /** The names of the objects that a template refers to. The kind is configMap or secret. */
         static Set<String> referred(JsonNode template, String kind) {
             Set<String> names = new TreeSet<>();
             for (String field : List.of(kind, kind + "Ref", kind + "KeyRef")) {
-                template.findValues(field)
-                        .forEach(
-                                one ->
-                                        names.add(
-                                                one.path("secretName")
-                                                        .asString(Json.text(one, "/name"))));
+                for (JsonNode one : template.findValues(field)) {
+                    names.add(one.path("secretName").asString(Json.text(one, "/name")));
+                }
             }
             names.remove("");
             return names;
@@ -381,31 +379,26 @@ final class FinalFiles {
             // the Role may not get a Secret, but the answer to an empty patch has it
             JsonNode secret = api.patch(Kind.SECRET, name, Json.of(List.of()), true);
             Map<String, String> variables = new TreeMap<>();
-            secret.path("data")
-                    .forEachEntry(
-                            (key, value) ->
-                                    variables.put(
-                                            key,
-                                            new String(
-                                                    Base64.getDecoder().decode(value.asString()),
-                                                    UTF_8)));
+            for (Map.Entry<String, JsonNode> entry : secret.path("data").properties()) {
+                byte[] value = Base64.getDecoder().decode(entry.getValue().asString());
+                variables.put(entry.getKey(), new String(value, UTF_8));
+            }
             Map<String, String> changes = edit.changes(variables);
             if (!changes.isEmpty()) {
                 variables.putAll(changes);
                 ObjectNode changed = Json.secret(name, variables);
                 api.apply(Kind.SECRET, changed);
                 String file = secretFile(changed, workload.json());
-                workspace.writeFinal(
-                        SECRET,
-                        withEarlierSecrets(file, workspace.readFinal(SECRET), workload.template()));
+                file = withEarlierSecrets(file, workspace.readFinal(SECRET), workload.template());
+                workspace.writeFinal(Map.of(SECRET, file));
             }
         }
 
         @Override
         public List<String> finish() {
             return List.of(
-                    "the Secret of %s/%s/%s has the new settings. Replace any copy that you keep, since it would restore the old secrets."
-                            .formatted(target.dir(), Workspace.FINAL, SECRET));
+                    "the Secret of %s has the new settings. Replace any copy that you keep, since it would restore the old secrets."
+                            .formatted(path(target, SECRET)));
         }
     }
 }

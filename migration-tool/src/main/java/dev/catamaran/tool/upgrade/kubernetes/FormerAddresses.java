@@ -9,6 +9,7 @@ import dev.catamaran.tool.upgrade.traffic.Bash;
 import dev.catamaran.tool.upgrade.traffic.PacketFilter;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Formatter;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -117,37 +118,32 @@ final class FormerAddresses {
     static String rules(Map<String, Move> moves, int port, boolean ipv6) {
         String family = ipv6 ? "ip6" : "ip";
         String table = "%s catamaran_%d_former".formatted(family, port);
-        StringBuilder text =
-                new StringBuilder(
-                        """
-                        add table %1$s
-                        delete table %1$s
-                        add table %1$s
-                        add set %1$s ports { type inet_service; flags timeout; }
-                        add chain %1$s translate { type nat hook output priority -101; }
-                        add chain %1$s replies { type nat hook input priority 100; }
-                        add chain %1$s refuse { type filter hook output priority -10; }
-                        add rule %1$s translate ct state new
-                        """
-                                .formatted(table));
+        Formatter text = new Formatter();
+        text.format(
+                """
+                add table %1$s
+                delete table %1$s
+                add table %1$s
+                add set %1$s ports { type inet_service; flags timeout; }
+                add chain %1$s translate { type nat hook output priority -101; }
+                add chain %1$s replies { type nat hook input priority 100; }
+                add chain %1$s refuse { type filter hook output priority -10; }
+                add rule %1$s translate ct state new
+                """,
+                table);
         // raft, HTTP, and gRPC for clients and for servers
         for (int one : List.of(port - 1000, port, port + 1000, port + 1001)) {
-            text.append(
-                    "add element %s ports { %d timeout %ds }\n"
-                            .formatted(table, one, LIFETIME.toSeconds()));
+            text.format(
+                    "add element %s ports { %d timeout %ds }\n", table, one, LIFETIME.toSeconds());
         }
-        moves.forEach(
-                (ip, move) -> {
-                    String match = "%s daddr %s tcp dport @ports".formatted(family, ip);
-                    if (!move.next.isEmpty()) {
-                        text.append(
-                                "add rule %s translate %s dnat to %s\n"
-                                        .formatted(table, match, move.next));
-                    }
-                    text.append(
-                            "add rule %s refuse %s reject with tcp reset\n"
-                                    .formatted(table, match));
-                });
+        for (Map.Entry<String, Move> move : moves.entrySet()) {
+            String match = "%s daddr %s tcp dport @ports".formatted(family, move.getKey());
+            String next = move.getValue().next;
+            if (!next.isEmpty()) {
+                text.format("add rule %s translate %s dnat to %s\n", table, match, next);
+            }
+            text.format("add rule %s refuse %s reject with tcp reset\n", table, match);
+        }
         return text.toString();
     }
 }

@@ -89,9 +89,8 @@ record HelperPods(ApiClient api, Waiter waiter, PodTemplates templates) {
         try {
             create(name, trial.template());
             String ip = waiter.forHelper(name, pod -> !pod.ip().isEmpty()).ip();
-            String host = ip.contains(":") ? "[" + ip + "]" : ip;
-            ServerAddress address =
-                    new ServerAddress("http://" + host + ":" + node.port(), settings.contextPath());
+            String url = "http://" + ApiClient.inUrl(ip) + ":" + node.port();
+            ServerAddress address = new ServerAddress(url, settings.contextPath());
             waiter.until(
                     "it to be ready",
                     () -> {
@@ -138,9 +137,14 @@ record HelperPods(ApiClient api, Waiter waiter, PodTemplates templates) {
      */
     <T> T withProbe(JsonNode probe, ProbeReader<T> reader)
             throws IOException, InterruptedException {
+        return run(leanest(probe), reader);
+    }
+
+    private <T> T run(JsonNode probe, ProbeReader<T> reader)
+            throws IOException, InterruptedException {
         String name = templates.names().probe();
         try {
-            create(name, leanest(probe));
+            create(name, probe);
             return reader.read(waiter.forHelper(name, Pod::hasImages));
         } finally {
             remove(name);
@@ -166,13 +170,7 @@ record HelperPods(ApiClient api, Waiter waiter, PodTemplates templates) {
 
     /** Fails unless a node can take a pod with these requests, beside those that it has. */
     void proveRoom(String node, JsonNode requests) throws IOException, InterruptedException {
-        String name = templates.names().probe();
-        try {
-            create(name, templates.roomProbe(node, requests));
-            waiter.forHelper(name, Pod::hasImages);
-        } finally {
-            remove(name);
-        }
+        run(templates.roomProbe(node, requests), Pod::name);
     }
 
     /** Whether the template names the pod's image, once admission policies have rewritten it. */
@@ -242,8 +240,8 @@ record HelperPods(ApiClient api, Waiter waiter, PodTemplates templates) {
     }
 
     private void remove(String name) throws IOException, InterruptedException {
-        for (JsonNode pod : api.find(Kind.POD, name).stream().toList()) {
-            api.delete(new Pod(pod), 1);
+        for (Pod pod : api.findPod(name).stream().toList()) {
+            api.delete(pod, 1);
         }
     }
 }

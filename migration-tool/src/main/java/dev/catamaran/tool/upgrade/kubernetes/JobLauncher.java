@@ -201,16 +201,10 @@ public final class JobLauncher {
         boolean addsContainers =
                 (file.packetFilter() || file.replacement().stopsCluster())
                         && kubectl.mayAddEphemeralContainers();
+        List<String> images = new ArrayList<>(file.via());
+        file.then().forEach(next -> images.add(next.release()));
         List<JsonNode> objects =
-                new ArrayList<>(
-                        job.rights(
-                                services,
-                                Stream.concat(
-                                                file.via().stream(),
-                                                file.then().stream().map(TargetPlugins::release))
-                                        .toList(),
-                                addsContainers,
-                                configMaps));
+                new ArrayList<>(job.rights(services, images, addsContainers, configMaps));
 
         objects.add(Json.secret(name, input));
         // first and apart, because kubectl goes on after an object that is refused

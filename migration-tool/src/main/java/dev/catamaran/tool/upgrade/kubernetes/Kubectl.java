@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
@@ -67,9 +66,8 @@ record Kubectl(String context, String namespace) implements ObjectReader {
 
     /** On the server's side, since the other way would copy each Secret into an annotation. */
     void apply(List<JsonNode> objects, boolean dryRun) throws IOException, InterruptedException {
-        JsonNode list = Json.of(Map.of("apiVersion", "v1", "kind", "List", "items", objects));
         run(
-                out -> out.write(list.toString().getBytes(UTF_8)),
+                out -> out.write(Json.listOf(objects).toString().getBytes(UTF_8)),
                 "apply",
                 "--server-side",
                 "--force-conflicts",
@@ -91,7 +89,7 @@ record Kubectl(String context, String namespace) implements ObjectReader {
     /** Whether a driver runs, or has begun an upgrade that has not ended. */
     boolean hasBegun(String workload) throws IOException, InterruptedException {
         ObjectNames names = new ObjectNames(workload);
-        return has(Kind.DISRUPTION_BUDGET, names.upgrade())
+        return hasBudget(workload)
                 || has(Kind.JOB, names.upgrade())
                 || has(Kind.STATEFUL_SET, names.companion());
     }

@@ -176,7 +176,7 @@ final class KubernetesCheck {
         ObjectNode live = RolloutHold.without(api.workload(target));
         ObjectNames names = new ObjectNames(target.workload());
         // without the budget, the template is what an earlier upgrade has left
-        boolean begun = file.hasMembers() || api.has(Kind.DISRUPTION_BUDGET, names.upgrade());
+        boolean begun = file.hasMembers() || api.hasBudget(target.workload());
         JsonNode template = live.at("/spec/template");
         if (begun && (!PodTemplates.digest(template).isEmpty() || ReleaseGuard.isIn(template))) {
             return workspace.statefulSet();

@@ -6,8 +6,6 @@ import dev.catamaran.tool.upgrade.container.ContainerShell;
 import dev.catamaran.tool.upgrade.container.DefinitionFindings;
 import dev.catamaran.tool.upgrade.file.Kubernetes;
 import dev.catamaran.tool.upgrade.kubernetes.api.Json;
-import dev.catamaran.tool.upgrade.kubernetes.api.Kind;
-import dev.catamaran.tool.upgrade.kubernetes.api.ObjectNames;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import dev.catamaran.tool.upgrade.platform.PlatformContext;
 import dev.catamaran.tool.upgrade.port.OwnDefinition;
@@ -37,13 +35,16 @@ record KubernetesHandover(ApiClient api, PlatformContext context, Kubernetes tar
     /** Nacos 3.x can take this long to start on a busy node. */
     private static final long START_SECONDS = 180;
 
+    private static final List<String> CURL =
+            List.of("curl", "-gskm10", "--noproxy", "*", "-o", "/dev/null", "-w", "%{http_code}");
+
     private Waiter waiter() {
         return Waiter.of(api, context);
     }
 
     private Workload observed() throws IOException, InterruptedException {
         Workload workload = api.workload(target);
-        waiter().untilObserved(workload, workload.json().at("/metadata/generation").asLong(0));
+        waiter().untilObserved(workload, workload.json());
         return api.workload(target);
     }
 
@@ -54,8 +55,7 @@ record KubernetesHandover(ApiClient api, PlatformContext context, Kubernetes tar
 
     @Override
     public Result check(Set<String> accepted) throws IOException, InterruptedException {
-        String files =
-                "%s/%s/%s".formatted(target.dir(), Workspace.FINAL, FinalFiles.ForGit.FOLDER);
+        String files = FinalFiles.path(target, FinalFiles.ForGit.FOLDER);
         String remedy =
                 "apply the files in %s, as \"Hand over\" in docs/runbooks/kubernetes.md describes"
                         .formatted(files);
@@ -64,11 +64,8 @@ record KubernetesHandover(ApiClient api, PlatformContext context, Kubernetes tar
         boolean lacksFiles = isOpen && !RolloutHold.isApplied(workload);
         DefinitionFindings findings =
                 new DefinitionFindings("the " + workload.kind().title, remedy, accepted);
-        if (api.has(Kind.DISRUPTION_BUDGET, new ObjectNames(target.workload()).upgrade())) {
-            Finding begun =
-                    new Finding(
-                            "", "begun", "the upgrade has not ended", "finish it, or roll it back");
-            return new Result(List.of(begun), List.of(), false);
+        if (api.hasBudget(target.workload())) {
+            return refusal("begun", "the upgrade has not ended", "finish it, or roll it back");
         }
         if (!workload.hasOutdatedPods()) {
             if (lacksFiles) {
@@ -80,13 +77,10 @@ record KubernetesHandover(ApiClient api, PlatformContext context, Kubernetes tar
             return new Result(findings.all(), List.of(), false);
         }
         if (!isOpen && !Json.text(workload.strategy(), "/type").equals("OnDelete")) {
-            Finding rollout =
-                    new Finding(
-                            "",
-                            "rollout",
-                            "Kubernetes is replacing the pods by itself",
-                            "wait until that has ended");
-            return new Result(List.of(rollout), List.of(), false);
+            return refusal(
+                    "rollout",
+                    "Kubernetes is replacing the pods by itself",
+                    "wait until that has ended");
         }
         List<Pod> pods = api.pods(context.file().addresses());
         Optional<Pod> working =
@@ -108,6 +102,10 @@ record KubernetesHandover(ApiClient api, PlatformContext context, Kubernetes tar
                     + " them";
         return new Result(
                 findings.all(), lacksFiles ? List.of(partial.formatted(files)) : List.of(), true);
+    }
+
+    private static Result refusal(String check, String evidence, String remedy) {
+        return new Result(List.of(new Finding("", check, evidence, remedy)), List.of(), false);
     }
 
     private void compare(Workload next, Pod pod, DefinitionFindings findings)
@@ -164,12 +162,8 @@ record KubernetesHandover(ApiClient api, PlatformContext context, Kubernetes tar
             JsonNode probe = next.nacos().path(name);
             if (!probe.equals(running.path(name))) {
                 failure(probe, next, pod)
-                        .ifPresent(
-                                why ->
-                                        findings.refuse(
-                                                "definition-probe",
-                                                "has a %s that %s fails: %s"
-                                                        .formatted(name, pod.name(), why)));
+                        .map(why -> "has a %s that %s fails: %s".formatted(name, pod.name(), why))
+                        .ifPresent(evidence -> findings.refuse("definition-probe", evidence));
             }
         }
         long allowed = secondsToStart(next.nacos());
@@ -185,32 +179,13 @@ record KubernetesHandover(ApiClient api, PlatformContext context, Kubernetes tar
             throws IOException, InterruptedException {
         JsonNode call = probe.path("httpGet");
         if (call.isObject()) {
-            String host = pod.ip().contains(":") ? "[" + pod.ip() + "]" : pod.ip();
             String path = "/" + Json.text(call, "/path").replaceFirst("^/", "");
-            String url =
-                    "%s://%s:%d%s"
-                            .formatted(
-                                    call.path("scheme").asString("HTTP"),
-                                    host,
-                                    next.portNumber(call.path("port")),
-                                    path);
-            List<String> curl =
-                    new ArrayList<>(
-                            List.of(
-                                    "curl",
-                                    "-gskm10",
-                                    "--noproxy",
-                                    "*",
-                                    "-o",
-                                    "/dev/null",
-                                    "-w",
-                                    "%{http_code}",
-                                    url));
+            String server = ApiClient.inUrl(pod.ip()) + ":" + next.portNumber(call.path("port"));
+            List<String> curl = new ArrayList<>(CURL);
+            curl.add(call.path("scheme").asString("HTTP") + "://" + server + path);
             for (JsonNode header : call.path("httpHeaders")) {
-                curl.addAll(
-                        List.of(
-                                "-H",
-                                Json.text(header, "/name") + ": " + Json.text(header, "/value")));
+                curl.add("-H");
+                curl.add(Json.text(header, "/name") + ": " + Json.text(header, "/value"));
             }
             String status = context.programs().ask(curl, CommandProcess.Input.NONE).out().strip();
             // a query may hold a token

@@ -69,7 +69,7 @@ public record KubernetesInit(
             return "";
         }
         JsonNode set = kubectl.get(kind, name);
-        if (kubectl.has(Kind.DISRUPTION_BUDGET, new ObjectNames(name).upgrade())) {
+        if (kubectl.hasBudget(name)) {
             String evidence = "the driver has changed this " + kind.title + " already";
             String remedy = "use the upgrade file with which that upgrade began";
             findings.add(new Finding("", "begun", evidence, remedy));

@@ -36,14 +36,12 @@ import dev.catamaran.tool.upgrade.traffic.Bash;
 import dev.catamaran.tool.upgrade.traffic.ScriptedSettings;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -415,7 +413,7 @@ public final class KubernetesPlatform implements ServerControl {
             return;
         }
         Optional<Path> records = Optional.of(packed).filter(any -> change == DataChange.UNPACK);
-        api().exec(pod, PodTemplates.MEMBER, script, records, OutputStream.nullOutputStream());
+        api().exec(pod, PodTemplates.MEMBER, script, records);
         with.data().saveStopped(pod);
     }
 
@@ -496,11 +494,8 @@ public final class KubernetesPlatform implements ServerControl {
                         ? List.of(api().get(Kind.CLAIM, new ObjectNames(target.workload()).data()))
                         : List.of();
         String earlier = with.settings().process().version().replaceFirst("[^\\d.].*", "");
-        for (var one :
-                FinalFiles.ForGit.of(with.workload(), earlier, after, own, configMaps, claims)
-                        .entrySet()) {
-            workspace.writeFinal(one.getKey(), one.getValue());
-        }
+        workspace.writeFinal(
+                FinalFiles.ForGit.of(with.workload(), earlier, after, own, configMaps, claims));
     }
 
     private void writeFinalFiles(
@@ -521,9 +516,7 @@ public final class KubernetesPlatform implements ServerControl {
             Set<String> needed = with.settings().nacos2().keySet();
             files.put(OperatorWorkload.PATCH, OperatorWorkload.resourcePatch(before, last, needed));
         }
-        for (Map.Entry<String, String> one : files.entrySet()) {
-            workspace.writeFinal(one.getKey(), one.getValue());
-        }
+        workspace.writeFinal(files);
     }
 
     @Override
@@ -556,12 +549,10 @@ public final class KubernetesPlatform implements ServerControl {
                 return false;
             }
             String pod = Kubernetes.pod(address);
-            if (file.replacement().stopsCluster()) {
+            if (isOffline()) {
                 return allPods().isIdle(pod);
             }
-            return file.replacement().mixesReleases()
-                    ? PodRoll.isHeld(parts().set(), pod)
-                    : parts().pods().isStopped(pod);
+            return isRolling() ? PodRoll.isHeld(parts().set(), pod) : parts().pods().isStopped(pod);
         } catch (IOException unknown) {
             return false;
         }
@@ -630,12 +621,12 @@ public final class KubernetesPlatform implements ServerControl {
             String use = helm ? FinalFiles.VALUES : FinalFiles.MANIFEST;
             String old = helm ? "values" : "manifest";
             Optional<String> probes = FinalFiles.probeWarning(with.workload(), live.json());
-            return "Use %s/%s/%s from now on: the old %s would start the old release again. To keep your own manifest, make the changes of manifest.patch in it."
-                            .formatted(target.dir(), Workspace.FINAL, use, old)
+            return "Use %s from now on: the old %s would start the old release again. To keep your own manifest, make the changes of manifest.patch in it."
+                            .formatted(FinalFiles.path(target, use), old)
                     + probes.map(" "::concat).orElse("")
                     + onDelete;
         }
-        if (api().has(Kind.DISRUPTION_BUDGET, with.set().templates().names().upgrade())) {
+        if (api().hasBudget(target.workload())) {
             return "The driver controls the servers' pods, and a disruption budget blocks drains."
                     + " Change nothing in their workload until the upgrade or a rollback has"
                     + " ended.";
@@ -654,8 +645,6 @@ public final class KubernetesPlatform implements ServerControl {
     @Override
     public List<String> summaryLines() throws IOException, InterruptedException {
         Workload live = api().workload(target);
-        String files =
-                "%s/%s/%s".formatted(target.dir(), Workspace.FINAL, FinalFiles.ForGit.FOLDER);
         String warning =
                 "Warning:   do not start the old release on the upgraded data. Your old manifest"
                     + " and chart values would, and so would helm rollback, kubectl rollout undo,"
@@ -663,7 +652,7 @@ public final class KubernetesPlatform implements ServerControl {
         return RolloutHold.isOpen(live)
                 ? List.of(
                         "Handover:  still open, so no new template replaces a pod. Apply the files in %s with your own tool, and then run catamaran upgrade handover with the same file."
-                                .formatted(files),
+                                .formatted(FinalFiles.path(target, FinalFiles.ForGit.FOLDER)),
                         warning)
                 : List.of(warning);
     }
@@ -693,13 +682,12 @@ public final class KubernetesPlatform implements ServerControl {
     @Override
     public Optional<String> targetRelease() {
         try {
-            return api().pods(file.addresses()).stream()
-                            .anyMatch(
-                                    pod ->
-                                            pod.requestedImage(target.container())
-                                                    .equals(target.nacos2Image()))
-                    ? Optional.of(target())
-                    : Optional.empty();
+            for (Pod pod : api().pods(file.addresses())) {
+                if (pod.requestedImage(target.container()).equals(target.nacos2Image())) {
+                    return Optional.of(target());
+                }
+            }
+            return Optional.empty();
         } catch (IOException unknown) {
             return Optional.empty();
         } catch (InterruptedException e) {
@@ -713,7 +701,12 @@ public final class KubernetesPlatform implements ServerControl {
         parts();
     }
 
-    private <T> T probe(List<String> images, HelperPods.ProbeReader<T> reader)
+    /** Reads something in a probe, with the helper that has made it. */
+    private interface ImageReader<T> {
+        T read(HelperPods helpers, Pod probe) throws IOException, InterruptedException;
+    }
+
+    private <T> T probe(List<String> images, ImageReader<T> reader)
             throws IOException, InterruptedException {
         // the route is read before any check has saved the workload
         PodTemplates templates =
@@ -722,7 +715,8 @@ public final class KubernetesPlatform implements ServerControl {
                         : new PodTemplates(api().workload(target), target, file.addresses());
         JsonNode probe = templates.probe(api().pods(file.addresses()).get(0).node(), images);
         WorkloadEdits.useLocalImages(probe);
-        return new HelperPods(api(), waiter(), templates).withProbe(probe, reader);
+        HelperPods helpers = new HelperPods(api(), waiter(), templates);
+        return helpers.withProbe(probe, pod -> reader.read(helpers, pod));
     }
 
     @Override
@@ -731,29 +725,20 @@ public final class KubernetesPlatform implements ServerControl {
     }
 
     private ReleaseImages releases(List<String> images) throws IOException, InterruptedException {
-        Map<String, String> read = new LinkedHashMap<>();
-        return probe(
-                images,
-                probe -> {
-                    for (int i = 0; i < images.size(); i++) {
-                        read.put(
-                                images.get(i),
-                                api().shell(probe.name(), "nacos-" + i).nacosVersion());
-                    }
-                    return new ReleaseImages(read);
-                });
+        return probe(images, (helpers, pod) -> helpers.releases(pod, images));
     }
 
     @Override
     public String schemaIn(String image, String database) throws IOException, InterruptedException {
+        List<String> images = List.of(image);
         return probe(
-                List.of(image),
-                probe -> api().shell(probe.name(), "nacos-0").nacosSchema(database));
+                images, (helpers, pod) -> helpers.shell(pod, images, image).nacosSchema(database));
     }
 
     @Override
     public List<String> pluginsIn(String image) throws IOException, InterruptedException {
-        return probe(List.of(image), probe -> api().shell(probe.name(), "nacos-0").nacosPlugins());
+        List<String> images = List.of(image);
+        return probe(images, (helpers, pod) -> helpers.shell(pod, images, image).nacosPlugins());
     }
 
     @Override

@@ -8,7 +8,6 @@ import dev.catamaran.tool.upgrade.container.ReleaseImages;
 import dev.catamaran.tool.upgrade.file.Kubernetes;
 import dev.catamaran.tool.upgrade.kubernetes.api.Json;
 import dev.catamaran.tool.upgrade.kubernetes.api.Kind;
-import dev.catamaran.tool.upgrade.kubernetes.api.ObjectNames;
 import dev.catamaran.tool.upgrade.kubernetes.api.QuotaRoom;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
 import dev.catamaran.tool.upgrade.plan.Finding;
@@ -60,8 +59,7 @@ final class NextPodsCheck {
         this.workload = workload;
         this.machines = machines;
         this.target = context.file().deployment(Kubernetes.class).orElseThrow();
-        this.hasBegun =
-                api.has(Kind.DISRUPTION_BUDGET, new ObjectNames(target.workload()).upgrade());
+        this.hasBegun = api.hasBudget(target.workload());
         // before the probes count in them
         this.quotas = api.list(Kind.QUOTA);
     }

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.catamaran.tool.upgrade.file.Kubernetes;
 import dev.catamaran.tool.upgrade.kubernetes.api.Json;
 import dev.catamaran.tool.upgrade.kubernetes.api.Kind;
+import dev.catamaran.tool.upgrade.kubernetes.api.ObjectNames;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.util.ArrayList;
@@ -27,6 +28,11 @@ interface ObjectReader {
 
     default boolean has(Kind kind, String name) throws IOException, InterruptedException {
         return find(kind, name).isPresent();
+    }
+
+    /** Whether a workload has the disruption budget that lasts as long as an upgrade. */
+    default boolean hasBudget(String workload) throws IOException, InterruptedException {
+        return has(Kind.DISRUPTION_BUDGET, new ObjectNames(workload).upgrade());
     }
 
     /** The workload as it is now. */

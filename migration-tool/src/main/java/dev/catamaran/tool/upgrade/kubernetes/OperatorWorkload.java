@@ -116,8 +116,8 @@ final class OperatorWorkload {
 
     static String advice(Kubernetes target) {
         if (!target.plugins().jars().isEmpty()) {
-            return "Leave the Nacos operator stopped. Its resource cannot describe the plugins, so it would restart the pods without them. Use %s/%s/%s from now on."
-                    .formatted(target.dir(), Workspace.FINAL, FinalFiles.WITH_CONFIG_MAPS);
+            return "Leave the Nacos operator stopped. Its resource cannot describe the plugins, so it would restart the pods without them. Use %s from now on."
+                    .formatted(FinalFiles.path(target, FinalFiles.WITH_CONFIG_MAPS));
         }
         return ("Before you start the Nacos operator again, change its resource, or it restores the"
                     + " old release: kubectl -n %s patch nacos %s --type=merge --patch-file %s. The"
@@ -128,7 +128,7 @@ final class OperatorWorkload {
                 .formatted(
                         target.namespace(),
                         target.workload(),
-                        Bash.quoted(target.dir() + "/" + Workspace.FINAL + "/" + PATCH),
+                        Bash.quoted(FinalFiles.path(target, PATCH)),
                         FinalFiles.MANIFEST);
     }
 }

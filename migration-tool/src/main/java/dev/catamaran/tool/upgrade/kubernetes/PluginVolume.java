@@ -114,20 +114,12 @@ record PluginVolume(String workload, TargetPlugins plugins) {
         init.set(
                 "command",
                 Json.of(List.of("sh", "-c", "cat /parts/part-* | tar -xzof - -C /unpacked")));
-        List<?> sources =
-                IntStream.range(0, MAX_PARTS)
-                        .mapToObj(
-                                n ->
-                                        Map.of(
-                                                "configMap",
-                                                Map.of("name", part(n), "optional", n > 0)))
-                        .toList();
-        PodTemplates.mount(
-                template,
-                init,
-                "/parts",
-                NAME + "-parts",
-                Map.of("projected", Map.of("sources", sources)));
+        List<Map<String, ?>> sources = new ArrayList<>();
+        for (int n = 0; n < MAX_PARTS; n++) {
+            sources.add(Map.of("configMap", Map.of("name", part(n), "optional", n > 0)));
+        }
+        Map<String, ?> volume = Map.of("projected", Map.of("sources", sources));
+        PodTemplates.mount(template, init, "/parts", NAME + "-parts", volume);
         PodTemplates.mount(template, init, "/unpacked", NAME, Map.of("emptyDir", Map.of()));
         template.withArray("/spec/initContainers").add(init);
         for (String path : plugins.paths()) {

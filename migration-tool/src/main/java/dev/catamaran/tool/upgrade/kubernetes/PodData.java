@@ -7,7 +7,6 @@ import dev.catamaran.tool.upgrade.container.ContainerShell;
 import dev.catamaran.tool.upgrade.port.Ticker;
 import dev.catamaran.tool.upgrade.traffic.Bash;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -95,7 +94,7 @@ record PodData(ApiClient api, Workspace workspace, Workload workload) {
         }
         Path stopped = workspace.stoppedData(pod);
         Path copy = Files.exists(stopped) ? stopped : workspace.runningData(pod);
-        unpack(pod, PodTemplates.MEMBER, UNPACK, copy);
+        api.exec(pod, PodTemplates.MEMBER, UNPACK, Optional.of(copy));
     }
 
     /**
@@ -180,19 +179,15 @@ record PodData(ApiClient api, Workspace workspace, Workload workload) {
             return;
         }
 
-        unpack(pod, workload.container(), Bash.script("container/fill-volume.sh", "-z"), backup);
+        String fill = Bash.script("container/fill-volume.sh", "-z");
+        api.exec(pod, workload.container(), fill, Optional.of(backup));
         Path changes = workspace.changedData(pod);
         if (!Files.notExists(changes)) {
             String script = "cd " + DATA + " && tar -x -f - && sync -f .";
-            unpack(pod, workload.container(), script, changes);
+            api.exec(pod, workload.container(), script, Optional.of(changes));
         }
         Files.delete(backup);
         DurableFiles.sync(backup.resolveSibling("."));
-    }
-
-    private void unpack(String pod, String container, String script, Path archive)
-            throws IOException, InterruptedException {
-        api.exec(pod, container, script, Optional.of(archive), OutputStream.nullOutputStream());
     }
 
     private boolean hasData(String pod) throws IOException, InterruptedException {

@@ -7,7 +7,6 @@ import dev.catamaran.tool.upgrade.platform.PlatformContext;
 import dev.catamaran.tool.upgrade.platform.ServerRole;
 import dev.catamaran.tool.upgrade.process.CommandProcess.Input;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -133,13 +132,7 @@ record PodHomes(WorkloadControl set, PodData data, PlatformContext context) {
             String script =
                     "if [ -f %2$s ]; then cat >/dev/null; else tar -C %1$s -xf - && cat >/dev/null; fi"
                             .formatted(Workload.DATA, FILLED);
-            set.api()
-                    .exec(
-                            name,
-                            AWAIT_DATA,
-                            script,
-                            Optional.of(archive),
-                            OutputStream.nullOutputStream());
+            set.api().exec(name, AWAIT_DATA, script, Optional.of(archive));
             Files.move(archive, of(name).resolve(HANDED_OUT), StandardCopyOption.ATOMIC_MOVE);
             DurableFiles.sync(of(name));
             set.api().shell(name, AWAIT_DATA).text("touch " + FILLED);

@@ -216,11 +216,7 @@ final class PodNetworks implements PacketFilter.Nodes {
     }
 
     private static Optional<String> runningContainer(Pod pod) {
-        return Json.list(pod.json(), "/status/ephemeralContainerStatuses").stream()
-                .filter(status -> status.path("state").has("running"))
-                .map(status -> Json.text(status, "/name"))
-                .filter(name -> name.startsWith(CONTAINER))
-                .findFirst();
+        return pod.runningEphemeralContainer(CONTAINER);
     }
 
     /** Two threads that add it at once choose the same name, and so add only one. */

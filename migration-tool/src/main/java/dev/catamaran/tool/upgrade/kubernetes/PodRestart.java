@@ -32,7 +32,7 @@ record PodRestart(
         if (RolloutHold.isOpen(workload) && workload.hasOutdatedPods()) {
             new RolloutHold(api, waiter, workload).allowNewPods();
         }
-        if (!former.retire(old) && runsNacos3 && addresses.size() > 1) {
+        if (!former.retire(old) && runsNacos3) {
             new InPlaceStop(api, waiter, addresses.size(), log).stop(old, target.container());
         }
         api.delete(old, STOP_SECONDS);

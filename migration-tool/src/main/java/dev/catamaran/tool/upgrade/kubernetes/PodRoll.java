@@ -5,7 +5,6 @@ import dev.catamaran.tool.upgrade.kubernetes.PodTemplates.WithSecret;
 import dev.catamaran.tool.upgrade.platform.Request;
 import dev.catamaran.tool.upgrade.platform.ServerRole;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -94,13 +93,7 @@ final class PodRoll {
         if (swap.keepsData()) {
             hold(server == ServerRole.NEW ? later : earlier);
             set.waiter().forPod(pod(), one -> one.runsInit(ReleaseGuard.CONTAINER));
-            set.api()
-                    .exec(
-                            pod(),
-                            ReleaseGuard.CONTAINER,
-                            script,
-                            Optional.empty(),
-                            OutputStream.nullOutputStream());
+            set.api().exec(pod(), ReleaseGuard.CONTAINER, script, Optional.empty());
         }
     }
 

@@ -7,7 +7,6 @@ import dev.catamaran.tool.upgrade.kubernetes.PodTemplates.WithSecret;
 import dev.catamaran.tool.upgrade.platform.Request;
 import dev.catamaran.tool.upgrade.platform.ServerRole;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -79,7 +78,7 @@ record PodSwap(
             // the verb reads its input only for Nacos 1.3, and the sender must not be cut off
             String whole =
                     input.isEmpty() ? script : "cat >/tmp/records && " + script + " </tmp/records";
-            set.api().exec(pod, container(), whole, input, OutputStream.nullOutputStream());
+            set.api().exec(pod, container(), whole, input);
         }
     }
 

@@ -26,7 +26,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -240,17 +239,11 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
     /** A template whose server starts only once this file exists among its data. */
     ObjectNode awaitingData(JsonNode server, String container, String file) {
         ObjectNode template = (ObjectNode) server.deepCopy();
-        ObjectNode nacos = nacos(template);
-        Predicate<JsonNode> isData = mount -> mountPath(mount).equals(DATA);
-        if (Json.list(nacos, "/volumeMounts").stream().noneMatch(isData)) {
-            mount(template, nacos, DATA, "nacos-data", Map.of("emptyDir", Map.of()));
-        }
+        addDataVolume(template);
         String script = "until [ -f %s ]; do sleep 0.1; done; sleep 0.5".formatted(file);
         ObjectNode wait =
                 helperContainer(container, target.image(), List.of("sh", "-c", script), "16Mi");
-        Json.list(nacos, "/volumeMounts").stream()
-                .filter(isData)
-                .forEach(wait.withArray("/volumeMounts")::add);
+        Workload.mountsAt(nacos(template), DATA).forEach(wait.withArray("/volumeMounts")::add);
         template.withArray("/spec/initContainers").add(wait);
         return template;
     }
@@ -495,10 +488,14 @@ record PodTemplates(Workload workload, Kubernetes target, List<String> addresses
             }
             setVariable(nacos, "NACOS_SERVERS", servers);
         }
-        if (workload.mountAt(DATA).isEmpty()) {
-            mount(template, nacos, DATA, "nacos-data", Map.of("emptyDir", Map.of()));
-        }
+        addDataVolume(template);
         return template;
+    }
+
+    private void addDataVolume(ObjectNode template) {
+        if (Workload.mountsAt(nacos(template), DATA).findAny().isEmpty()) {
+            mount(template, nacos(template), DATA, "nacos-data", Map.of("emptyDir", Map.of()));
+        }
     }
 
     private ObjectNode nacos(ObjectNode template) {

@@ -27,6 +27,8 @@ import tools.jackson.databind.JsonNode;
  */
 final class PodTraffic implements TrafficControl {
 
+    private static final Duration POLL = Duration.ofMillis(500);
+
     private static final String WITHOUT_FILTER =
             "Without a packet filter, some HTTP naming writes fail at each stop, clients that name"
                 + " pods can read old configs, and an acknowledged write can be lost. Beside Nacos"
@@ -40,7 +42,9 @@ final class PodTraffic implements TrafficControl {
     private final ServiceEndpoints services;
     private final PodNetworks networks;
     private final PacketFilter filter;
-    private final FilterTrial trial;
+    private final Ticker ticker;
+    private boolean tried;
+    private Optional<Obstacle> failure = Optional.empty();
     private volatile boolean works = true;
 
     PodTraffic(PlatformContext context, ServiceEndpoints services, PodNetworks networks) {
@@ -48,7 +52,7 @@ final class PodTraffic implements TrafficControl {
         this.services = services;
         this.networks = networks;
         this.filter = new PacketFilter(file, networks);
-        this.trial = new FilterTrial(file.addresses(), networks, filter, context.ticker());
+        this.ticker = context.ticker();
     }
 
     @Override
@@ -88,7 +92,7 @@ final class PodTraffic implements TrafficControl {
         Optional<String> pod = networks.runningPod(address).map(Pod::uid);
         try {
             if (access != Access.EVERYONE) {
-                works = trial.failure().isEmpty();
+                works = failure().isEmpty();
                 if (!works) {
                     return false;
                 }
@@ -134,9 +138,9 @@ final class PodTraffic implements TrafficControl {
     public List<Finding> obstacles() throws InterruptedException {
         Optional<Obstacle> obstacle;
         try {
-            obstacle = trial.failure();
+            obstacle = failure();
         } catch (IOException e) {
-            obstacle = FilterTrial.untried(e);
+            obstacle = untried(e);
         }
         return obstacle.stream()
                 .map(
@@ -159,7 +163,7 @@ final class PodTraffic implements TrafficControl {
                                 + "the Services %s also select the label %s, which only the other pods have."
                                         .formatted(names, ServiceEndpoints.LABEL));
             }
-            Optional<Obstacle> obstacle = trial.failure();
+            Optional<Obstacle> obstacle = failure();
             if (obstacle.isPresent()) {
                 notes.add(
                         CheckResult.CALLERS
@@ -184,107 +188,86 @@ final class PodTraffic implements TrafficControl {
     }
 
     /**
-     * Tries the packet filter in each pod before any rule refuses a call. A node's kernel may lack
-     * nftables, and the kubelet's probes may come from an address that the rules do not admit. The
-     * kubelet would then kill a healthy server. Thread-safe.
+     * Why the pods must go without the filter. It is tried once in each pod, before any rule
+     * refuses a call. A node's kernel may lack nftables, and the kubelet's probes may come from an
+     * address that the rules do not admit. The kubelet would then kill a healthy server.
      */
-    private static final class FilterTrial {
-        private static final Duration POLL = Duration.ofMillis(500);
-
-        private final List<String> addresses;
-        private final PodNetworks networks;
-        private final PacketFilter filter;
-        private final Ticker ticker;
-        private boolean tried;
-        private Optional<Obstacle> failure = Optional.empty();
-
-        FilterTrial(
-                List<String> addresses, PodNetworks networks, PacketFilter filter, Ticker ticker) {
-            this.addresses = addresses;
-            this.networks = networks;
-            this.filter = filter;
-            this.ticker = ticker;
+    private synchronized Optional<Obstacle> failure() throws IOException, InterruptedException {
+        if (networks.obstacle().isPresent()) {
+            return networks.obstacle();
         }
-
-        /** Why the pods must go without the filter. It is found out once. */
-        synchronized Optional<Obstacle> failure() throws IOException, InterruptedException {
-            if (networks.obstacle().isPresent()) {
-                return networks.obstacle();
-            }
-            if (!tried) {
-                try {
-                    failure = run();
-                } catch (IOException e) {
-                    failure = untried(e);
-                }
-                tried = true;
-            }
-            return failure;
-        }
-
-        static Optional<Obstacle> untried(IOException cause) {
-            return Obstacle.of(
-                    "it cannot be tried (%s)".formatted(cause.getMessage()), "remove that cause");
-        }
-
-        private Optional<Obstacle> run() throws IOException, InterruptedException {
-            Map<String, Duration> waits = new TreeMap<>();
+        if (!tried) {
             try {
-                for (String address : addresses) {
-                    Optional<Pod> pod = networks.runningPod(address);
-                    if (pod.isPresent()) {
-                        Duration wait = timeToNextProbe(pod.get(), networks.filteredPorts(address));
-                        if (!filter.countProbes(address, wait.plusMinutes(1))) {
-                            return Obstacle.of(
-                                    "the kernel of %s has no nftables".formatted(pod.get().node()),
-                                    "load the module nf_tables on every node, or "
-                                            + Obstacle.USE_SERVICE);
-                        }
-                        waits.put(address, wait);
-                    }
-                }
-                long beganMs = ticker.nowMs();
-                for (Map.Entry<String, Duration> wait : waits.entrySet()) {
-                    while (!wait.getValue().isZero() && !filter.hasCountedProbe(wait.getKey())) {
-                        if (ticker.nowMs() - beganMs > wait.getValue().toMillis()) {
-                            return Obstacle.of(
-                                    "the kubelet's probes come neither from the node's address nor"
-                                            + " from the pod's gateway, and the filter would refuse"
-                                            + " them",
-                                    Obstacle.USE_SERVICE);
-                        }
-                        ticker.pause(POLL);
-                    }
-                }
-                return Optional.empty();
-            } finally {
-                for (String address : waits.keySet()) {
-                    filter.endCount(address);
-                }
+                failure = tryFilter();
+            } catch (IOException e) {
+                failure = untried(e);
             }
+            tried = true;
         }
+        return failure;
+    }
 
-        /** How long to wait for a probe at one of these ports; zero if none is due soon. */
-        private static Duration timeToNextProbe(Pod pod, Set<Integer> ports) {
-            Set<Long> periods = new TreeSet<>();
-            for (JsonNode container : pod.json().at("/spec/containers")) {
-                String name = Json.text(container, "/name");
-                long age = Duration.between(pod.started(name), Instant.now()).toSeconds();
-                for (String kind : PodTemplates.PROBES) {
-                    JsonNode probe = container.path(kind);
-                    boolean isStarting =
-                            container.has("startupProbe") && !pod.hasPassedStartup(name);
-                    if (kind.equals("startupProbe") == isStarting
-                            && ports.contains(Workload.probedPort(container, probe))
-                            && age > probe.path("initialDelaySeconds").asLong(0)) {
-                        periods.add(probe.path("periodSeconds").asLong(10));
+    private static Optional<Obstacle> untried(IOException cause) {
+        return Obstacle.of(
+                "it cannot be tried (%s)".formatted(cause.getMessage()), "remove that cause");
+    }
+
+    private Optional<Obstacle> tryFilter() throws IOException, InterruptedException {
+        Map<String, Duration> waits = new TreeMap<>();
+        try {
+            for (String address : file.addresses()) {
+                Optional<Pod> pod = networks.runningPod(address);
+                if (pod.isPresent()) {
+                    Duration wait = timeToNextProbe(pod.get(), networks.filteredPorts(address));
+                    if (!filter.countProbes(address, wait.plusMinutes(1))) {
+                        return Obstacle.of(
+                                "the kernel of %s has no nftables".formatted(pod.get().node()),
+                                "load the module nf_tables on every node, or "
+                                        + Obstacle.USE_SERVICE);
                     }
+                    waits.put(address, wait);
                 }
             }
-            return periods.stream()
-                    .findFirst()
-                    .map(period -> Duration.ofSeconds(2 * period + 10))
-                    .orElse(Duration.ZERO);
+            long beganMs = ticker.nowMs();
+            for (Map.Entry<String, Duration> wait : waits.entrySet()) {
+                while (!wait.getValue().isZero() && !filter.hasCountedProbe(wait.getKey())) {
+                    if (ticker.nowMs() - beganMs > wait.getValue().toMillis()) {
+                        return Obstacle.of(
+                                "the kubelet's probes come neither from the node's address nor"
+                                        + " from the pod's gateway, and the filter would refuse"
+                                        + " them",
+                                Obstacle.USE_SERVICE);
+                    }
+                    ticker.pause(POLL);
+                }
+            }
+            return Optional.empty();
+        } finally {
+            for (String address : waits.keySet()) {
+                filter.endCount(address);
+            }
         }
+    }
+
+    /** How long to wait for a probe at one of these ports; zero if none is due soon. */
+    private static Duration timeToNextProbe(Pod pod, Set<Integer> ports) {
+        Set<Long> periods = new TreeSet<>();
+        for (JsonNode container : pod.json().at("/spec/containers")) {
+            String name = Json.text(container, "/name");
+            long age = Duration.between(pod.started(name), Instant.now()).toSeconds();
+            for (String kind : PodTemplates.PROBES) {
+                JsonNode probe = container.path(kind);
+                boolean isStarting = container.has("startupProbe") && !pod.hasPassedStartup(name);
+                if (kind.equals("startupProbe") == isStarting
+                        && ports.contains(Workload.probedPort(container, probe))
+                        && age > probe.path("initialDelaySeconds").asLong(0)) {
+                    periods.add(probe.path("periodSeconds").asLong(10));
+                }
+            }
+        }
+        return periods.stream()
+                .findFirst()
+                .map(period -> Duration.ofSeconds(2 * period + 10))
+                .orElse(Duration.ZERO);
     }
 }

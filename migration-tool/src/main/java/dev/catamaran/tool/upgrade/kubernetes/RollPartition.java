@@ -20,10 +20,6 @@ record RollPartition(WorkloadControl set, WithSecret earlier, WithSecret later) 
     /** In the driver's ConfigMap: the earlier template's digest and revision. */
     private static final String EARLIER_REVISION = "earlier-revision";
 
-    private Workload live() throws IOException, InterruptedException {
-        return set.api().workload(set.templates().target());
-    }
-
     private static JsonNode partitionAt(int ordinal) {
         return Json.of(
                 Map.of("type", "RollingUpdate", "rollingUpdate", Map.of("partition", ordinal)));
@@ -35,7 +31,7 @@ record RollPartition(WorkloadControl set, WithSecret earlier, WithSecret later) 
 
     /** Whether the current revision is that of the earlier template. */
     boolean isPrepared() throws IOException, InterruptedException {
-        return set.choice(EARLIER_REVISION).equals(entryFor(live()));
+        return set.choice(EARLIER_REVISION).equals(entryFor(set.live()));
     }
 
     /** Makes it so. The current revision changes only when all pods are updated and Ready. */
@@ -46,8 +42,8 @@ record RollPartition(WorkloadControl set, WithSecret earlier, WithSecret later) 
         set.useVariant(earlier);
         labelFrom(0);
         set.useStrategy(partitionAt(0));
-        set.waiter().untilRolledOut(live());
-        set.choose(EARLIER_REVISION, entryFor(live()));
+        set.waiter().untilRolledOut(set.live());
+        set.choose(EARLIER_REVISION, entryFor(set.live()));
     }
 
     /** From now on, this many pods come from the earlier template. Some must, and some not. */
@@ -55,7 +51,7 @@ record RollPartition(WorkloadControl set, WithSecret earlier, WithSecret later) 
         if (!isInUse(later)) {
             set.useVariant(later, partitionAt(set.podNames().size()));
         }
-        if (!live().strategy().equals(partitionAt(partition))) {
+        if (!set.live().strategy().equals(partitionAt(partition))) {
             labelFrom(partition);
             set.useStrategy(partitionAt(partition));
         }
@@ -63,20 +59,20 @@ record RollPartition(WorkloadControl set, WithSecret earlier, WithSecret later) 
 
     /** From now on, all pods come from this template. */
     void useOnly(WithSecret template) throws IOException, InterruptedException {
-        if (!isInUse(template) || !Json.text(live().strategy(), "/type").equals("OnDelete")) {
+        if (!isInUse(template) || !Json.text(set.live().strategy(), "/type").equals("OnDelete")) {
             set.useVariant(template);
         }
     }
 
     private boolean isInUse(WithSecret wanted) throws IOException, InterruptedException {
-        JsonNode template = live().template();
+        JsonNode template = set.live().template();
         return PodTemplates.digest(template).equals(PodTemplates.digest(wanted.template()))
                 && ReleaseGuard.isIn(template);
     }
 
     /** Labels the pods from this ordinal on as updated, and waits until the controller knows. */
     private void labelFrom(int partition) throws IOException, InterruptedException {
-        Workload live = live();
+        Workload live = set.live();
         List<String> names = set.podNames();
         for (String name : names.subList(partition, names.size())) {
             for (Pod pod : set.api().findPod(name).stream().toList()) {
@@ -89,21 +85,14 @@ record RollPartition(WorkloadControl set, WithSecret earlier, WithSecret later) 
                 set.label(first, live.currentRevision());
             }
         }
-        set.waiter()
-                .until(
-                        "the StatefulSet to count its updated pods",
-                        () -> {
-                            Workload now = live();
-                            long labelled =
-                                    set.api().pods(set.templates().addresses()).stream()
-                                            .filter(
-                                                    pod ->
-                                                            !pod.isDeleted()
-                                                                    && now.isOfTemplate(pod))
-                                            .count();
-                            return now.updatedReplicas() == labelled
-                                    ? ""
-                                    : "it counts " + now.updatedReplicas();
-                        });
+        set.waiter().until("the StatefulSet to count its updated pods", this::miscount);
+    }
+
+    private String miscount() throws IOException, InterruptedException {
+        Workload now = set.live();
+        List<Pod> pods = set.api().pods(set.templates().addresses());
+        long labelled =
+                pods.stream().filter(pod -> !pod.isDeleted() && now.isOfTemplate(pod)).count();
+        return now.updatedReplicas() == labelled ? "" : "it counts " + now.updatedReplicas();
     }
 }

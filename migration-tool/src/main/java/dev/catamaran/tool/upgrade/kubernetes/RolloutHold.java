@@ -3,12 +3,10 @@ package dev.catamaran.tool.upgrade.kubernetes;
 import static dev.catamaran.tool.upgrade.kubernetes.Workload.add;
 
 import dev.catamaran.tool.upgrade.kubernetes.api.Json;
-import dev.catamaran.tool.upgrade.kubernetes.api.Kind;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -46,18 +44,14 @@ record RolloutHold(ApiClient api, Waiter waiter, Workload workload) {
         return json;
     }
 
-    private boolean isDeployment() {
-        return workload.kind() == Kind.DEPLOYMENT;
-    }
-
     /** The strategy is the operator's, which {@link #release} restores. */
     void take(JsonNode strategy) throws IOException, InterruptedException {
-        List<JsonNode> changes = new ArrayList<>();
+        ArrayNode changes = Json.object().arrayNode();
         if (!workload.json().path("metadata").has("annotations")) {
             changes.add(add("/metadata/annotations", Map.of()));
         }
         changes.add(add(PATH, strategy.toString()));
-        if (isDeployment()) {
+        if (workload.isDeployment()) {
             changes.add(add("/spec/paused", true));
         } else if (Json.text(workload.strategy(), "/type").equals("RollingUpdate")) {
             // a pod below the partition returns with the current revision, which was the old
@@ -74,31 +68,18 @@ record RolloutHold(ApiClient api, Waiter waiter, Workload workload) {
      * Has the next pod come from the new template. A Deployment then replaces its pod by itself.
      */
     void allowNewPods() throws IOException, InterruptedException {
-        patch(setStrategy(Json.of(Map.of("type", isDeployment() ? "Recreate" : "OnDelete"))));
+        patch(workload.strategyPatch(workload.interimStrategy()));
     }
 
     void release() throws IOException, InterruptedException {
         if (isOpen(workload)) {
-            List<JsonNode> changes = setStrategy(Json.parse(Json.text(workload.json(), PATH)));
-            changes.add(Json.of(Map.of("op", "remove", "path", PATH)));
-            patch(changes);
+            ArrayNode changes =
+                    workload.strategyPatch(Json.parse(Json.text(workload.json(), PATH)));
+            patch(changes.add(Json.of(Map.of("op", "remove", "path", PATH))));
         }
     }
 
-    private List<JsonNode> setStrategy(JsonNode strategy) {
-        List<JsonNode> changes =
-                new ArrayList<>(List.of(add("/spec/" + workload.strategyKey(), strategy)));
-        if (isDeployment()) {
-            changes.add(add("/spec/paused", false));
-        }
-        return changes;
-    }
-
-    private void patch(List<JsonNode> changes) throws IOException, InterruptedException {
-        long generation =
-                api.patch(workload.kind(), workload.name(), Json.of(changes), false)
-                        .at("/metadata/generation")
-                        .asLong();
-        waiter.untilObserved(workload, generation);
+    private void patch(JsonNode changes) throws IOException, InterruptedException {
+        waiter.untilObserved(workload, api.patch(workload.kind(), workload.name(), changes, false));
     }
 }

@@ -24,8 +24,7 @@ record VolumeReader(ApiClient api, Waiter waiter, PodTemplates templates) {
     void save(Pod pod, Path archive) throws IOException, InterruptedException {
         String server = templates.workload().container();
         JsonNode mount =
-                Json.list(Json.container(pod.json(), server), "/volumeMounts").stream()
-                        .filter(one -> Workload.mountPath(one).equals(Workload.DATA))
+                Workload.mountsAt(Json.container(pod.json(), server), Workload.DATA)
                         .filter(one -> !one.has("subPathExpr"))
                         .findFirst()
                         .orElseThrow(() -> new IOException("its data is on no readable volume"));

@@ -5,6 +5,7 @@ import dev.catamaran.tool.upgrade.port.Ticker;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.function.Predicate;
+import tools.jackson.databind.JsonNode;
 
 /** Waits for Kubernetes to do what it was asked to. */
 record Waiter(ObjectReader objects, Duration limit, Ticker ticker) {
@@ -34,18 +35,17 @@ record Waiter(ObjectReader objects, Duration limit, Ticker ticker) {
         }
     }
 
-    /** Waits until the workload's controller has seen this generation of it. */
-    void untilObserved(Workload workload, long generation)
+    /** Waits until the workload's controller has seen the generation of this reading of it. */
+    void untilObserved(Workload workload, JsonNode reading)
             throws IOException, InterruptedException {
+        long generation = reading.at("/metadata/generation").asLong(0);
         until(
                 "the %s's controller".formatted(workload.kind().title),
-                () ->
-                        objects.get(workload.kind(), workload.name())
-                                                .at("/status/observedGeneration")
-                                                .asLong(0)
-                                        >= generation
-                                ? ""
-                                : "it has not seen the new template");
+                () -> {
+                    JsonNode now = objects.get(workload.kind(), workload.name());
+                    long observed = now.at("/status/observedGeneration").asLong(0);
+                    return observed >= generation ? "" : "it has not seen the new template";
+                });
     }
 
     /** Waits until the revision of a StatefulSet's template has become its current one. */

@@ -78,11 +78,27 @@ record Workload(JsonNode json, String container) {
     }
 
     Kind kind() {
-        return Json.text(json, "/kind").equals("Deployment") ? Kind.DEPLOYMENT : Kind.STATEFUL_SET;
+        return isDeployment() ? Kind.DEPLOYMENT : Kind.STATEFUL_SET;
+    }
+
+    boolean isDeployment() {
+        return Json.text(json, "/kind").equals("Deployment");
     }
 
     String strategyKey() {
-        return kind() == Kind.DEPLOYMENT ? "strategy" : "updateStrategy";
+        return isDeployment() ? "strategy" : "updateStrategy";
+    }
+
+    /** The strategy while the driver replaces the pods. */
+    JsonNode interimStrategy() {
+        return Json.of(Map.of("type", isDeployment() ? "Recreate" : "OnDelete"));
+    }
+
+    /** The JSON Patch that sets the strategy, and ends a Deployment's pause. */
+    ArrayNode strategyPatch(JsonNode strategy) {
+        ArrayNode patch = Json.object().arrayNode().add(add("/spec/" + strategyKey(), strategy));
+        // the handover of an earlier job may still be open
+        return isDeployment() ? patch.add(add("/spec/paused", false)) : patch;
     }
 
     /** Leaves out the plugins of an earlier upgrade, which the next release does not keep. */
@@ -120,9 +136,12 @@ record Workload(JsonNode json, String container) {
     }
 
     Optional<JsonNode> mountAt(String path) {
-        return Json.list(nacos(), "/volumeMounts").stream()
-                .filter(mount -> mountPath(mount).equals(path))
-                .findFirst();
+        return mountsAt(nacos(), path).findFirst();
+    }
+
+    static Stream<JsonNode> mountsAt(JsonNode container, String path) {
+        return Json.list(container, "/volumeMounts").stream()
+                .filter(mount -> mountPath(mount).equals(path));
     }
 
     static String mountPath(JsonNode mount) {

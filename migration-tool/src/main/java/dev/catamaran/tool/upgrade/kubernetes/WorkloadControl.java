@@ -7,9 +7,7 @@ import dev.catamaran.tool.upgrade.kubernetes.api.Json;
 import dev.catamaran.tool.upgrade.kubernetes.api.Kind;
 import dev.catamaran.tool.upgrade.kubernetes.api.ObjectNames;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -23,17 +21,13 @@ import tools.jackson.databind.node.ObjectNode;
  */
 record WorkloadControl(ApiClient api, Waiter waiter, PodTemplates templates) {
 
-    private JsonNode interimStrategy() {
-        return Json.of(
-                Map.of("type", workload().kind() == Kind.DEPLOYMENT ? "Recreate" : "OnDelete"));
-    }
-
     private Workload workload() {
         return templates.workload();
     }
 
-    private JsonNode live() throws IOException, InterruptedException {
-        return api.get(workload().kind(), workload().name());
+    /** The workload as it is now. */
+    Workload live() throws IOException, InterruptedException {
+        return api.workload(templates.target());
     }
 
     private ObjectNames names() {
@@ -73,10 +67,10 @@ record WorkloadControl(ApiClient api, Waiter waiter, PodTemplates templates) {
 
     /** From now on, a new pod comes from this template. */
     void use(PodTemplates.WithSecret next) throws IOException, InterruptedException {
-        JsonNode current = live().at("/spec/template");
+        JsonNode current = live().template();
         // any change of a Deployment's template would replace its pod
         if (PodTemplates.digest(current).equals(PodTemplates.digest(next.template()))
-                && (WorkloadEdits.isInterim(current) || workload().kind() == Kind.DEPLOYMENT)) {
+                && (WorkloadEdits.isInterim(current) || workload().isDeployment())) {
             return;
         }
         useVariant(next);
@@ -84,7 +78,7 @@ record WorkloadControl(ApiClient api, Waiter waiter, PodTemplates templates) {
 
     /** The same, also if the template in use has the same digest. */
     void useVariant(PodTemplates.WithSecret next) throws IOException, InterruptedException {
-        useVariant(next, interimStrategy());
+        useVariant(next, workload().interimStrategy());
     }
 
     void useVariant(PodTemplates.WithSecret next, JsonNode strategy)
@@ -95,11 +89,8 @@ record WorkloadControl(ApiClient api, Waiter waiter, PodTemplates templates) {
     }
 
     void useStrategy(JsonNode strategy) throws IOException, InterruptedException {
-        await(
-                api.change(
-                        workload().kind(),
-                        workload().name(),
-                        add("/spec/" + workload().strategyKey(), strategy)));
+        JsonNode change = add("/spec/" + workload().strategyKey(), strategy);
+        await(api.change(workload().kind(), workload().name(), change));
     }
 
     List<String> podNames() {
@@ -116,33 +107,28 @@ record WorkloadControl(ApiClient api, Waiter waiter, PodTemplates templates) {
     }
 
     private void await(JsonNode changed) throws IOException, InterruptedException {
-        waiter.untilObserved(workload(), changed.at("/metadata/generation").asLong());
+        waiter.untilObserved(workload(), changed);
     }
 
     /** Asks the API server whether it would take a template. */
     void tryTemplate(JsonNode template) throws IOException, InterruptedException {
-        set(interim(template), interimStrategy(), true);
+        set(interim(template), workload().interimStrategy(), true);
     }
 
     private JsonNode set(JsonNode template, JsonNode strategy, boolean dryRun)
             throws IOException, InterruptedException {
-        JsonNode first = add("/spec/" + workload().strategyKey(), strategy);
-        List<JsonNode> changes = new ArrayList<>(List.of(first, add("/spec/template", template)));
-        if (workload().kind() == Kind.DEPLOYMENT) {
-            // the handover of an earlier job may still be open
-            changes.add(add("/spec/paused", false));
-        }
-        JsonNode patch = Json.of(changes);
+        JsonNode patch =
+                workload().strategyPatch(strategy).insert(1, add("/spec/template", template));
         return api.patch(workload().kind(), workload().name(), patch, dryRun);
     }
 
     /** Creates the ConfigMap that says what each new pod will run, unless it exists. */
     void createChoices() throws IOException, InterruptedException {
-        if (api.find(Kind.CONFIG_MAP, names().servers()).isEmpty()) {
+        if (!api.has(Kind.CONFIG_MAP, names().servers())) {
             ObjectNode choices = Kind.CONFIG_MAP.named(names().servers());
-            podNames()
-                    .forEach(
-                            pod -> choices.withObject("/data").put(pod, ChosenServer.NACOS1.key()));
+            for (String pod : podNames()) {
+                choices.withObject("/data").put(pod, ChosenServer.NACOS1.key());
+            }
             api.apply(Kind.CONFIG_MAP, choices);
         }
     }
@@ -181,8 +167,8 @@ record WorkloadControl(ApiClient api, Waiter waiter, PodTemplates templates) {
                         && (nacos2.isPresent() || pods.size() == 1 || isDeclared);
         // without the budget no pod was replaced, and the saved template may differ from the
         // operator's
-        if (api.find(Kind.DISRUPTION_BUDGET, names().upgrade()).isPresent()) {
-            JsonNode live = live().at("/spec/template");
+        if (api.hasBudget(workload().name())) {
+            JsonNode live = live().template();
             // an interrupted stop has left the operator's pod, and the new claim is still empty
             boolean unfilled =
                     WorkloadEdits.hasAddedClaim(template)
@@ -190,13 +176,16 @@ record WorkloadControl(ApiClient api, Waiter waiter, PodTemplates templates) {
             JsonNode next = unfilled ? declared.path("template") : template;
             JsonNode strategy =
                     unfilled ? declared.path(workload().strategyKey()) : workload().strategy();
-            boolean isDeployment = workload().kind() == Kind.DEPLOYMENT;
+            boolean isDeployment = workload().isDeployment();
             if (current && !isDeployment) {
-                await(set(next, interimStrategy(), false));
+                await(set(next, workload().interimStrategy(), false));
                 markAsCurrent(pods);
             }
-            set(isDeployment ? live : next, current ? strategy : interimStrategy(), false);
-            Workload left = api.workload(templates.target());
+            set(
+                    isDeployment ? live : next,
+                    current ? strategy : workload().interimStrategy(),
+                    false);
+            Workload left = live();
             RolloutHold hold = new RolloutHold(api, waiter, left);
             if (templates.target().handover()
                     && !PodTemplates.digest(next).isEmpty()
@@ -219,7 +208,7 @@ record WorkloadControl(ApiClient api, Waiter waiter, PodTemplates templates) {
      * driver adds during a job, which is no reason for a rolling update.
      */
     private void markAsCurrent(List<Pod> pods) throws IOException, InterruptedException {
-        String revision = api.workload(templates.target()).updateRevision();
+        String revision = live().updateRevision();
         for (Pod pod : pods) {
             label(pod, revision);
         }

@@ -2,7 +2,6 @@ package dev.catamaran.tool.upgrade.kubernetes;
 
 import dev.catamaran.tool.upgrade.container.RaftIdentity;
 import dev.catamaran.tool.upgrade.kubernetes.api.Json;
-import dev.catamaran.tool.upgrade.kubernetes.api.Kind;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -58,7 +57,7 @@ final class WorkloadEdits {
         Workload copy = editableCopy(workload);
         ObjectNode nacos = (ObjectNode) copy.nacos();
         identity.variables().forEach((name, value) -> PodTemplates.setVariable(nacos, name, value));
-        if (identity.ip().isEmpty() && copy.kind() == Kind.DEPLOYMENT) {
+        if (identity.ip().isEmpty() && copy.isDeployment()) {
             copy.template()
                     .withObject("/spec")
                     .put("hostname", running.json().at("/spec/hostname").asString(running.name()));
@@ -132,7 +131,7 @@ final class WorkloadEdits {
         Map<String, ?> source = PodTemplates.claimVolume(claim);
         PodTemplates.mount(
                 (ObjectNode) copy.template(), nacos, Workload.DATA, ADDED_VOLUME, source);
-        if (copy.kind() == Kind.DEPLOYMENT) {
+        if (copy.isDeployment()) {
             // a rolling update would start a second server on the same files
             copy.json().withObject("/spec").putObject("strategy").put("type", "Recreate");
         }

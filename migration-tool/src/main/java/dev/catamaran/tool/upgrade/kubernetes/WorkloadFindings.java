@@ -114,7 +114,7 @@ record WorkloadFindings(Workload workload, List<Finding> findings) {
 
     private void shape(boolean offline) {
         JsonNode set = workload.json();
-        boolean isDeployment = workload.kind() == Kind.DEPLOYMENT;
+        boolean isDeployment = workload.isDeployment();
         if (!workload.isSingleServer()
                 && (isDeployment
                         || workload.replicas() < (offline ? 2 : 3)
@@ -146,7 +146,7 @@ record WorkloadFindings(Workload workload, List<Finding> findings) {
         // the current revision lags until the last pod is ready, which a chart may delay by minutes
         if (!Json.text(workload.strategy(), "/type").equals("OnDelete")
                 && !set.at("/status/currentRevision").equals(set.at("/status/updateRevision"))
-                && set.at("/status/updatedReplicas").asInt(0) < workload.replicas()) {
+                && workload.hasOutdatedPods()) {
             add("rollout", "a rollout of the StatefulSet has not ended", "finish it, or undo it");
         }
         JsonNode pod = workload.template().path("spec");

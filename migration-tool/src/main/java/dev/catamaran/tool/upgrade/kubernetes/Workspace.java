@@ -86,10 +86,13 @@ record Workspace(Path root) {
         return folder("data/" + pod);
     }
 
-    void writeFinal(String name, String text) throws IOException {
-        Path file = root.resolve(FINAL).resolve(name);
-        new SavedFiles(file.resolveSibling(".").normalize(), "")
-                .write(String.valueOf(file.getFileName()), text);
+    /** Writes texts by their paths below the final folder. */
+    void writeFinal(Map<String, String> texts) throws IOException {
+        for (Map.Entry<String, String> text : texts.entrySet()) {
+            Path file = root.resolve(FINAL).resolve(text.getKey());
+            new SavedFiles(file.resolveSibling(".").normalize(), "")
+                    .write(String.valueOf(file.getFileName()), text.getValue());
+        }
     }
 
     /** The text of a final file; empty if no job has written it. */

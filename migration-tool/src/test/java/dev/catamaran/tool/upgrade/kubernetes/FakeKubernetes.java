@@ -356,12 +356,7 @@ final class FakeKubernetes extends ApiClient {
 
             boolean passes = isReady(address);
             boolean selected =
-                    pod.at("/metadata/labels")
-                            .properties()
-                            .containsAll(
-                                    objects.getOrDefault("services/clients", Json.object())
-                                            .at("/spec/selector")
-                                            .properties());
+                    Fixtures.selects(objects.getOrDefault("services/clients", Json.object()), pod);
             ArrayNode conditions = pod.withObjectProperty("status").putArray("conditions");
             conditions
                     .addObject()
@@ -477,7 +472,7 @@ final class FakeKubernetes extends ApiClient {
         }
     }
 
-    private static void patch(ObjectNode object, JsonNode operation) {
+    static void patch(ObjectNode object, JsonNode operation) {
         String path = Json.text(operation, "/path");
         String parent = path.substring(0, path.lastIndexOf('/'));
         String field = path.substring(parent.length() + 1).replace("~1", "/");

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.yaml.snakeyaml.Yaml;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** StatefulSets of the two common shapes, as the API server returns them. */
@@ -122,6 +123,12 @@ final class Fixtures {
 
     static ObjectNode server(ObjectNode set) {
         return (ObjectNode) Json.named(set.at("/spec/template/spec/containers"), "server");
+    }
+
+    static boolean selects(JsonNode service, JsonNode pod) {
+        return pod.at("/metadata/labels")
+                .properties()
+                .containsAll(service.at("/spec/selector").properties());
     }
 
     static PodTemplates templates(ObjectNode set) {

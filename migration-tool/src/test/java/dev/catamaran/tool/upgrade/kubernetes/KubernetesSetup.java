@@ -207,12 +207,7 @@ final class KubernetesSetup implements Setup {
         JsonNode service = api.objects.get("services/clients");
         boolean needsGrpcPort =
                 !server(address).orElseThrow().release().equals(run.scenario().from());
-        return api.pods
-                        .get(Kubernetes.pod(address))
-                        .json
-                        .at("/metadata/labels")
-                        .properties()
-                        .containsAll(service.at("/spec/selector").properties())
+        return Fixtures.selects(service, api.pods.get(Kubernetes.pod(address)).json)
                 && (!needsGrpcPort || service.findValuesAsString("port").contains("9848"));
     }
 

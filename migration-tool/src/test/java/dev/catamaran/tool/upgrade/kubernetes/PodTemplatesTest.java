@@ -7,6 +7,7 @@ import static dev.catamaran.tool.upgrade.kubernetes.Fixtures.chart;
 import static dev.catamaran.tool.upgrade.kubernetes.Fixtures.plain;
 import static dev.catamaran.tool.upgrade.kubernetes.Fixtures.templates;
 import static dev.catamaran.tool.upgrade.kubernetes.Fixtures.yaml;
+import static dev.catamaran.tool.upgrade.kubernetes.api.Json.container;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.catamaran.tool.upgrade.kubernetes.api.Json;
@@ -18,10 +19,6 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 class PodTemplatesTest {
-
-    private static JsonNode container(JsonNode template, String name) {
-        return Json.named(template.at("/spec/containers"), name);
-    }
 
     private static List<String> values(JsonNode list, String key) {
         return list.valueStream().map(one -> one.path(key).asString()).toList();

@@ -3,6 +3,7 @@ package dev.catamaran.tool.upgrade.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import dev.catamaran.tool.upgrade.InstantTicker;
 import dev.catamaran.tool.upgrade.kubernetes.api.Json;
 import dev.catamaran.tool.upgrade.port.Ticker;
 import java.time.Duration;
@@ -54,25 +55,7 @@ class ProbesTest {
         pod.set(
                 "status",
                 Fixtures.yaml("{podIP: 127.0.0.2, containerStatuses: [{state: {running: {}}}]}"));
-        Ticker ticker =
-                new Ticker() {
-                    private long now;
-
-                    @Override
-                    public long nowMs() {
-                        return now;
-                    }
-
-                    @Override
-                    public void pause(Duration time) {
-                        now += time.toMillis();
-                    }
-
-                    @Override
-                    public Runnable repeat(Duration interval, Runnable task) {
-                        throw new UnsupportedOperationException();
-                    }
-                };
+        Ticker ticker = new InstantTicker();
         Waiter waiter =
                 new Waiter((kind, name) -> Optional.of(pod), Duration.ofSeconds(10), ticker);
         assertThatIOException()

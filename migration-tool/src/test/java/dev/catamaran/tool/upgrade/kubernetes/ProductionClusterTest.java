@@ -116,7 +116,7 @@ class ProductionClusterTest {
     }
 
     @Test
-    void anWorkloadEditsPrefersTheNodesThatHaveItsImages() {
+    void theInterimTemplatePrefersTheNodesThatHaveItsImages() {
         server(set).put("imagePullPolicy", "Always");
 
         JsonNode once = WorkloadEdits.interim(set.at("/spec/template"), "server", Set.of("worker"));

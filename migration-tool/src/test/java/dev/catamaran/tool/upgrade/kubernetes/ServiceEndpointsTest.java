@@ -3,7 +3,6 @@ package dev.catamaran.tool.upgrade.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.catamaran.tool.upgrade.kubernetes.api.Json;
 import dev.catamaran.tool.upgrade.port.TrafficControl.Access;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -91,28 +90,13 @@ class ServiceEndpointsTest {
     }
 
     private void patch(ObjectNode object, JsonNode operation) {
-        String path = Json.text(operation, "/path");
-        ObjectNode parent = object.withObject(path.replaceFirst("/[^/]*$", ""));
-        String key = path.replaceAll(".*/", "");
-        if (operation.has("value")) {
-            parent.set(key, operation.get("value"));
-        } else {
-            parent.remove(key);
-        }
+        FakeKubernetes.patch(object, operation);
         history.add(endpoints("clients"));
     }
 
     private List<String> endpoints(String service) {
         return PODS.stream()
-                .filter(
-                        pod ->
-                                objects.get(pod)
-                                        .at("/metadata/labels")
-                                        .properties()
-                                        .containsAll(
-                                                objects.get(service)
-                                                        .at("/spec/selector")
-                                                        .properties()))
+                .filter(pod -> Fixtures.selects(objects.get(service), objects.get(pod)))
                 .toList();
     }
 

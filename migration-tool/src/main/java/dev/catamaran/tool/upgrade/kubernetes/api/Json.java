@@ -102,6 +102,11 @@ public final class Json {
         return secret;
     }
 
+    /** The object that holds these others. */
+    public static JsonNode listOf(List<JsonNode> objects) {
+        return of(Map.of("apiVersion", "v1", "kind", "List", "items", objects));
+    }
+
     /** A container's command or variable, in which Kubernetes must expand nothing. */
     public static String literal(String text) {
         return text.replace("$", "$$");
