@@ -59,6 +59,7 @@
     <nacos-client.version>1.4.8</nacos-client.version>
     <nacos-client-2.version>2.5.2</nacos-client-2.version>
     <failsafe.version>3.3.2</failsafe.version>
+    <jmustache.version>1.16</jmustache.version>
     <progressbar.version>0.10.2</progressbar.version>
     <h2.version>2.5.252</h2.version>
     <commons-compress.version>1.28.0</commons-compress.version>
@@ -280,6 +281,11 @@
         <groupId>dev.failsafe</groupId>
         <artifactId>failsafe</artifactId>
         <version>${failsafe.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.samskivert</groupId>
+        <artifactId>jmustache</artifactId>
+        <version>${jmustache.version}</version>
       </dependency>
       <dependency>
         <groupId>me.tongfei</groupId>

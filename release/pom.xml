@@ -55,7 +55,7 @@
               <licenseMerges>
                 <licenseMerge>Apache-2.0|Apache 2|Apache 2.0|Apache License 2.0|Apache License, Version 2.0|The Apache License, Version 2.0|The Apache Software License, Version 2.0|The Apache Software License, version 2.0</licenseMerge>
                 <licenseMerge>Apache-1.1|The Apache Software License, Version 1.1</licenseMerge>
-                <licenseMerge>BSD-3-Clause|BSD|The BSD License</licenseMerge>
+                <licenseMerge>BSD-3-Clause|BSD|The BSD License|The (New) BSD License</licenseMerge>
                 <licenseMerge>CC0-1.0|Public Domain, per Creative Commons CC0</licenseMerge>
                 <licenseMerge>EPL-1.0|EPL 1.0</licenseMerge>
                 <licenseMerge>EPL-2.0|EPL 2.0</licenseMerge>

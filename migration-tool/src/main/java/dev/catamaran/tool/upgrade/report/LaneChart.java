@@ -1,22 +1,19 @@
 package dev.catamaran.tool.upgrade.report;
 
-import static dev.catamaran.tool.model.Html.escape;
-
 import dev.catamaran.tool.upgrade.job.JobProgress;
 import dev.catamaran.tool.upgrade.job.JobProgress.StepResult;
 import dev.catamaran.tool.upgrade.watch.Event;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * The report's picture, as inline SVG: a lane for each server over time, with steps and
- * disturbances.
- */
+/** The report's picture: a lane for each server over time, with steps and disturbances. */
 final class LaneChart {
     private static final int LEFT = 170;
     private static final int WIDTH = 800;
@@ -24,24 +21,39 @@ final class LaneChart {
     private static final int CHAR_WIDTH = 7;
     private static final int TICKS = 4;
 
+    record Lane(int x, int y, int width, String label) {}
+
+    record Tick(long x, int y, String time) {}
+
+    record Bar(long x, int y, long width, String colour, String title, String label) {}
+
+    record Dot(long x, int y, String colour, String title) {}
+
+    // what the template draws
+    final int height;
+    final List<Lane> lanes = new ArrayList<>();
+    final List<Tick> ticks = new ArrayList<>();
+    final List<Bar> bars = new ArrayList<>();
+    final List<Dot> dots = new ArrayList<>();
+
     private final List<String> nodes;
     private final long beginMs;
     private final long spanMs;
-    private final StringBuilder svg = new StringBuilder();
 
     private LaneChart(List<String> nodes, List<StepResult> steps) {
         this.nodes = nodes;
+        this.height = (nodes.size() + 1) * LANE + 22;
         this.beginMs = steps.stream().mapToLong(StepResult::beganMs).min().orElseThrow();
         long endMs = steps.stream().mapToLong(StepResult::endedMs).max().orElseThrow();
         this.spanMs = Math.max(1, endMs - beginMs);
     }
 
     /** Empty before the first step has ended. */
-    static String html(List<String> nodes, JobProgress progress, List<Event> events) {
+    static Optional<LaneChart> of(List<String> nodes, JobProgress progress, List<Event> events) {
         List<StepResult> steps =
                 Stream.concat(progress.done().stream(), progress.failures().stream()).toList();
         if (steps.isEmpty()) {
-            return "";
+            return Optional.empty();
         }
         LaneChart chart = new LaneChart(nodes, steps);
         chart.addAxes();
@@ -54,13 +66,7 @@ final class LaneChart {
                 chart.addEvent(event);
             }
         }
-        return """
-        <div class="table"><svg class="lanes" viewBox="0 0 1000 %d" role="img" aria-label="the steps and disturbances of each server over time">
-        %s</svg></div>
-        <p class="note">Blue: a server is replaced. Grey: a step for all servers. Amber dot: a brief disturbance.
-        Red: harm, or a step that stopped. Point at one for its details. Times are UTC.</p>
-        """
-                .formatted((nodes.size() + 1) * LANE + 22, chart.svg);
+        return Optional.of(chart);
     }
 
     private long x(long atMs) {
@@ -78,18 +84,12 @@ final class LaneChart {
                     node.length() * CHAR_WIDTH < LEFT
                             ? node
                             : node.substring(0, LEFT / CHAR_WIDTH - 2) + "…";
-            svg.append(
-                    "<text y='%d'>%s</text><rect x='%d' y='%d' width='%d' height='32' fill='#eef1f5'/>\n"
-                            .formatted(y(node) + 20, escape(label), LEFT, y(node), WIDTH));
+            lanes.add(new Lane(LEFT, y(node), WIDTH, label));
         }
         for (int tick = 0; tick <= TICKS; tick++) {
             long atMs = beginMs + spanMs * tick / TICKS;
-            svg.append(
-                    "<text x='%d' y='%d' text-anchor='middle' fill='#5a6675'>%tT</text>\n"
-                            .formatted(
-                                    x(atMs),
-                                    (nodes.size() + 1) * LANE + 12,
-                                    Instant.ofEpochMilli(atMs).atZone(ZoneOffset.UTC)));
+            String time = "%tT".formatted(Instant.ofEpochMilli(atMs).atZone(ZoneOffset.UTC));
+            ticks.add(new Tick(x(atMs), height - 10, time));
         }
     }
 
@@ -97,17 +97,8 @@ final class LaneChart {
         long left = x(step.beganMs());
         long width = Math.max(2, x(step.endedMs()) - left - 1);
         String label = step.step().length() * (long) CHAR_WIDTH + 4 < width ? step.step() : "";
-        svg.append(
-                "<g><title>%s</title><rect x='%d' y='%d' width='%d' height='19' rx='2' fill='%s'/><text x='%d' y='%d' fill='#fff'>%s</text></g>\n"
-                        .formatted(
-                                escape(step.step() + ": " + step.summary()),
-                                left,
-                                y(step.node()),
-                                width,
-                                colour,
-                                left + 4,
-                                y(step.node()) + 14,
-                                escape(label)));
+        String title = step.step() + ": " + step.summary();
+        bars.add(new Bar(left, y(step.node()), width, colour, title, label));
     }
 
     /** Each line of an event names first the node at which it showed. */
@@ -119,9 +110,7 @@ final class LaneChart {
             firstLines.merge(node, line, (first, later) -> first);
         }
         String colour = event.kind() == Event.Kind.HARM ? "#c9372c" : "#e8a33d";
-        String dot = "<circle cx='%d' cy='%d' r='4' fill='%s'><title>%s</title></circle>\n";
         long x = x(event.atMs());
-        firstLines.forEach(
-                (node, line) -> svg.append(dot.formatted(x, y(node) + 25, colour, escape(line))));
+        firstLines.forEach((node, line) -> dots.add(new Dot(x, y(node) + 25, colour, line)));
     }
 }

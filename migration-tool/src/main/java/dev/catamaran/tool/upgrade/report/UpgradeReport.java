@@ -1,21 +1,24 @@
 package dev.catamaran.tool.upgrade.report;
 
-import static dev.catamaran.tool.model.Html.escape;
-import static java.util.stream.Collectors.joining;
-
+import com.samskivert.mustache.Mustache;
+import dev.catamaran.tool.model.Html;
 import dev.catamaran.tool.upgrade.driver.Driver;
 import dev.catamaran.tool.upgrade.job.JobProgress;
 import dev.catamaran.tool.upgrade.job.JobProgress.StepResult;
 import dev.catamaran.tool.upgrade.plan.Step;
 import dev.catamaran.tool.upgrade.port.Canary;
+import dev.catamaran.tool.upgrade.process.Resources;
 import dev.catamaran.tool.upgrade.watch.Event;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -32,30 +35,25 @@ public record UpgradeReport(
         List<String> leftBehind,
         List<String> platformLines) {
 
-    private static final String STYLE =
-            """
-            body{font:15px/1.5 system-ui,sans-serif;margin:2em auto;max-width:70em;padding:0 1em;
-            color:#1d2733;background:#fff}
-            h1{font-size:1.5em;margin:0}h2{font-size:1.1em;margin:1.6em 0 .4em}
-            .verdict{padding:.7em 1em;border-radius:6px;border-left:6px solid #e8a33d;
-            background:#fdf3dd;white-space:pre-wrap;overflow-wrap:anywhere}
-            .good{background:#dff3e4;border-color:#2f9e54}.bad{background:#fbe3e1;border-color:#c9372c}
-            .table{overflow-x:auto}table{border-collapse:collapse;width:100%}
-            th,td{padding:.3em .6em;border-bottom:1px solid #e3e8ee;text-align:left;
-            vertical-align:top;white-space:nowrap}
-            td:last-child{white-space:pre-wrap;min-width:20em}th{background:#f5f7fa}
-            .note{color:#5a6675}.harm td,.stop td{background:#fbe3e1}
-            .disturbance td,.undo td{background:#fdf3dd}.pending td{color:#5a6675}
-            svg{width:100%;height:auto;font-size:12px}.lanes{min-width:50em;margin-top:1em}
-            summary{cursor:pointer;font-weight:600;margin:.8em 0}li,dd{overflow-wrap:anywhere}
-            dl{display:grid;grid-template-columns:auto 1fr;gap:.3em 1em}dt{font-weight:600}dd{margin:0}
-            """;
+    record SummaryLine(String term, String text) {
+        static SummaryLine of(String line) {
+            String[] parts = line.split(": +", 2);
+            return new SummaryLine(parts[0], parts.length == 2 ? parts[1] : "");
+        }
+    }
+
+    record Notes(String heading, List<String> items) {}
 
     /** A row of the timeline; its kind is a style class. */
-    private record Row(long atMs, String kind, String what, String node, String took, String text) {
+    record Row(long atMs, String kind, String what, String node, String took, String text) {
         static Row of(StepResult step, String kind, String what, String text) {
             String took = Duration.ofMillis(step.endedMs() - step.beganMs()).toSeconds() + " s";
             return new Row(step.beganMs(), kind, what, step.node(), took, text);
+        }
+
+        String time() {
+            Instant at = Instant.ofEpochSecond(atMs / 1000);
+            return atMs == 0 ? "" : at.toString().replaceAll("[TZ]", " ");
         }
     }
 
@@ -123,16 +121,16 @@ public record UpgradeReport(
     }
 
     public List<String> harm() {
-        return events.stream()
-                .filter(event -> event.kind() == Event.Kind.HARM)
-                .map(Event::text)
-                .toList();
+        return texts(Event.Kind.HARM).toList();
+    }
+
+    private Stream<String> texts(Event.Kind kind) {
+        return events.stream().filter(event -> event.kind() == kind).map(Event::text);
     }
 
     /** Green only for an upgrade that ended without harm and without an undo. */
     private String mood() {
-        boolean harmless =
-                harm().isEmpty() && events.stream().noneMatch(one -> one.kind() == Event.Kind.UNDO);
+        boolean harmless = harm().isEmpty() && texts(Event.Kind.UNDO).findAny().isEmpty();
         return switch (result.outcome()) {
             case UPGRADED, RESTARTED, SECURED -> harmless ? "good" : "open";
             case FAILED, REFUSED -> "bad";
@@ -142,75 +140,43 @@ public record UpgradeReport(
     }
 
     public String html(String version, Instant now) {
-        List<String> verdict = new ArrayList<>();
+        Map<String, Object> page = new HashMap<>();
+        page.put("title", title());
+        page.put("servers", String.join(", ", nodes));
+        page.put("job", job);
+        page.put("now", now.truncatedTo(ChronoUnit.SECONDS));
+        page.put("version", version);
+        page.put("mood", mood());
+        page.put("headline", headline(result));
+        page.put("explanation", explanation().stream().toList());
+        page.put("summary", summary().stream().map(SummaryLine::of).toList());
+        page.put("laneChart", LaneChart.of(nodes, result.progress(), events).stream().toList());
+        page.put("notes", notes().filter(notes -> !notes.items().isEmpty()).toList());
+        page.put("instanceChart", InstanceChart.of(events).stream().toList());
+        page.put("timeline", timeline());
+        page.put("remains", remains());
+        String template = Resources.text("report/report.mustache");
+        return Mustache.compiler().withEscaper(Html::escape).compile(template).execute(page);
+    }
+
+    private Optional<String> explanation() {
         if (!result.message().isEmpty()) {
-            verdict.add(result.message());
+            return Optional.of(result.message());
         } else if (!harm().isEmpty()) {
-            verdict.add("Applications were affected during the upgrade: " + harm().get(0));
-        } else if (result.outcome() == Driver.Outcome.ROLLED_BACK
-                && result.progress().differences().isEmpty()) {
-            result.progress().failures().stream()
-                    .reduce((first, last) -> last)
-                    .map(last -> "The last stop was at " + last.step() + ": " + last.summary())
-                    .ifPresent(verdict::add);
+            return Optional.of("Applications were affected during the upgrade: " + harm().get(0));
         }
-        String lanes = LaneChart.html(nodes, result.progress(), events);
-        return """
-        <!doctype html>
-        <html lang="en"><head><meta charset="utf-8">
-        <meta name="viewport" content="width=device-width,initial-scale=1">
-        <title>%s</title><style>%s</style></head><body>
-        <h1>%s</h1>
-        <p class="note">Servers: %s. Job %s. Written at %s by %s.</p>
-        <p class="verdict %s"><b>%s</b>%s</p>
-        %s
-        <details><summary>Timeline</summary>
-        <p class="note">A step is done when every node is ready, passes canaries, behaves as before
-        and holds the same records. An instance that is no longer there has ended, or was
-        lost. A disturbance is too short to count as harm.</p>
-        <div class="table"><table><tr><th>Time (UTC)</th><th>What</th><th>Node</th><th>Took</th><th>Result</th></tr>
-        %s</table></div></details>
-        <details><summary>What remains</summary>
-        <ul>%s</ul></details>
-        </body></html>
-        """
-                .formatted(
-                        escape(title()),
-                        STYLE,
-                        escape(title()),
-                        escape(String.join(", ", nodes)),
-                        escape(job),
-                        now.truncatedTo(ChronoUnit.SECONDS),
-                        escape(version),
-                        mood(),
-                        escape(headline(result)),
-                        verdict.stream().map(line -> "\n" + escape(line)).collect(joining()),
-                        summaryList()
-                                + lanes
-                                + notes(Event.Kind.EXPOSURE, "Security risks that remain")
-                                + notes(Event.Kind.NOTE, "Notes of the check")
-                                + InstanceChart.html(events),
-                        timeline().stream().map(UpgradeReport::html).collect(joining()),
-                        remains().stream()
-                                .map(line -> "<li>" + escape(line) + "</li>")
-                                .collect(joining("\n")));
+        return result.progress().failures().stream()
+                .reduce((first, last) -> last)
+                .filter(last -> result.outcome() == Driver.Outcome.ROLLED_BACK)
+                .filter(last -> result.progress().differences().isEmpty())
+                .map(last -> "The last stop was at " + last.step() + ": " + last.summary());
     }
 
-    private String summaryList() {
-        return summary().stream()
-                .map(line -> "<dt>" + escape(line).replaceFirst(": +", "</dt><dd>") + "</dd>\n")
-                .collect(joining("", "<dl>", "</dl>\n"));
-    }
-
-    private String notes(Event.Kind kind, String heading) {
-        String items =
-                events.stream()
-                        .filter(event -> event.kind() == kind)
-                        .map(event -> "<li>" + escape(event.text()) + "</li>\n")
-                        .distinct()
-                        .collect(joining());
-        String summary = "<details><summary>" + heading + "</summary>\n";
-        return items.isEmpty() ? "" : summary + "<ul>" + items + "</ul></details>\n";
+    private Stream<Notes> notes() {
+        List<String> risks = texts(Event.Kind.EXPOSURE).distinct().toList();
+        return Stream.of(
+                new Notes("Security risks that remain", risks),
+                new Notes("Notes of the check", texts(Event.Kind.NOTE).distinct().toList()));
     }
 
     private List<Row> timeline() {
@@ -272,13 +238,5 @@ public record UpgradeReport(
         }
         remains.addAll(leftBehind);
         return remains.isEmpty() ? List.of("Nothing.") : remains;
-    }
-
-    private static String html(Row row) {
-        Instant at = Instant.ofEpochSecond(row.atMs() / 1000);
-        String time = row.atMs() == 0 ? "" : at.toString().replaceAll("[TZ]", " ");
-        return Stream.of(time, row.what(), row.node(), row.took(), row.text())
-                .map(cell -> "<td>" + escape(cell) + "</td>")
-                .collect(joining("", "<tr class=\"" + row.kind() + "\">", "</tr>\n"));
     }
 }
