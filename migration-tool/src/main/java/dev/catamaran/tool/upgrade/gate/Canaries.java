@@ -172,7 +172,7 @@ public record Canaries(Observer observer, ClusterClient cluster, String jobId, S
         List<Canary> all = new ArrayList<>(Canary.ofGate(observer.file()));
         all.addAll(Canary.ofWatcher(observer.file()));
         for (Canary canary : all) {
-            if (!removeAtAnyNode(canary)) {
+            if (!atAnyNode(node -> cluster.remove(node, canary))) {
                 observer.say("canaries remain in the group " + Canary.GROUP);
                 return;
             }
@@ -215,10 +215,6 @@ public record Canaries(Observer observer, ClusterClient cluster, String jobId, S
             // it gets any change from the others when it is back
             return false;
         }
-    }
-
-    private boolean removeAtAnyNode(Canary canary) {
-        return atAnyNode(node -> cluster.remove(node, canary));
     }
 
     private interface NodeCall {

@@ -153,18 +153,14 @@ public record ContentGate(Observer observer, RunningJob job, Step step, Set<Stri
     public void adoptHistoryOf(String node)
             throws IOException, StepFailedException, InterruptedException {
         Optional<Content> saved = job.store().read(Saved.CONTENT);
-        long id =
-                saved.isEmpty()
-                        ? 0
-                        : observer.retry(
-                                "the config history of " + node,
-                                READ_LIMIT,
-                                () -> client().historyId(node));
+        if (saved.isEmpty()) {
+            return;
+        }
+        String what = "the config history of " + node;
+        long id = observer.retry(what, READ_LIMIT, () -> client().historyId(node));
         if (id > 0) {
-            job.store()
-                    .save(
-                            Saved.CONTENT,
-                            new Content(saved.get().items(), saved.get().unavailable(), id));
+            Content dated = new Content(saved.get().items(), saved.get().unavailable(), id);
+            job.store().save(Saved.CONTENT, dated);
         }
     }
 
@@ -210,15 +206,8 @@ public record ContentGate(Observer observer, RunningJob job, Step step, Set<Stri
 
     /** Whether a server lacks content that this job has seen; false if that cannot be told. */
     public boolean findsLoss(String node) throws IOException, InterruptedException {
-        Optional<Content> saved = job.store().read(Saved.CONTENT);
-        if (isAccepted() || saved.isEmpty()) {
-            return false;
-        }
         try {
-            Observer.Call<Comparison> call = () -> compare(saved.get(), node, config -> false);
-            return !observer.retry("the content of " + node, READ_LIMIT, call)
-                    .differences()
-                    .isEmpty();
+            return !changesAt(node).isEmpty();
         } catch (StepFailedException unreadable) {
             return false;
         }
@@ -227,18 +216,22 @@ public record ContentGate(Observer observer, RunningJob job, Step step, Set<Stri
     /** Fails unless a server has all the content that this job has seen. */
     public void requireKept(String node)
             throws IOException, StepFailedException, InterruptedException {
-        Optional<Content> saved = job.store().read(Saved.CONTENT);
-        if (isAccepted() || saved.isEmpty()) {
-            return;
-        }
-        Observer.Call<Comparison> call = () -> compare(saved.get(), node, config -> false);
-        Set<String> differences =
-                observer.retry("the content of " + node, READ_LIMIT, call).differences();
+        Set<String> differences = changesAt(node);
         if (!differences.isEmpty()) {
             throw new StepFailedException(
                     "the content at %s has changed: %s. If your operators made these changes, add --accept %s"
                             .formatted(node, Baseline.some(differences), Content.CHANGED));
         }
+    }
+
+    private Set<String> changesAt(String node)
+            throws IOException, StepFailedException, InterruptedException {
+        Optional<Content> saved = job.store().read(Saved.CONTENT);
+        if (isAccepted() || saved.isEmpty()) {
+            return Set.of();
+        }
+        Observer.Call<Comparison> call = () -> compare(saved.get(), node, config -> false);
+        return observer.retry("the content of " + node, READ_LIMIT, call).differences();
     }
 
     private record Comparison(Content now, Set<String> differences) {}

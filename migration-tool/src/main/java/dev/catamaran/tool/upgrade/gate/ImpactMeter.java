@@ -143,7 +143,7 @@ final class ImpactMeter {
         }
     }
 
-    private static boolean isCanary(String instance) {
+    static boolean isCanary(String instance) {
         return instance.contains("##" + Canary.GROUP + "@@");
     }
 }

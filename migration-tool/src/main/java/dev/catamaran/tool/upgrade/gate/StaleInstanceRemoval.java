@@ -1,6 +1,5 @@
 package dev.catamaran.tool.upgrade.gate;
 
-import dev.catamaran.tool.upgrade.port.Canary;
 import dev.catamaran.tool.upgrade.port.RestartClient;
 import dev.catamaran.tool.upgrade.watch.Event;
 import dev.catamaran.tool.upgrade.watch.Reading;
@@ -45,7 +44,7 @@ final class StaleInstanceRemoval {
         returns = duringRestart ? returns.after(reading, now) : Returns.NONE;
         List<String> suspects = new ArrayList<>(returns.between(now - SUSPECT_MS, now));
         // the driver's own probes leave and return all the time, and send no heartbeats
-        suspects.removeIf(instance -> instance.contains("##" + Canary.GROUP + "@@"));
+        suspects.removeIf(ImpactMeter::isCanary);
         Collections.shuffle(suspects);
         suspects.stream()
                 .limit(MAX_PER_READING)

@@ -113,13 +113,10 @@ public final class Watcher {
             meter.noteNamingGap(delayed.plusMillis(500).minus(INTERVAL));
         }
         StringBuilder text = new StringBuilder();
-        meter.takeGaps()
-                .forEach(
-                        (writes, gap) ->
-                                text.append(
-                                        "; %s waited or failed for about %d s"
-                                                .formatted(
-                                                        writes, gap.plus(INTERVAL).toSeconds())));
+        for (Map.Entry<String, Duration> gap : meter.takeGaps().entrySet()) {
+            long seconds = gap.getValue().plus(INTERVAL).toSeconds();
+            text.append("; %s waited or failed for about %d s".formatted(gap.getKey(), seconds));
+        }
         return text.toString();
     }
 

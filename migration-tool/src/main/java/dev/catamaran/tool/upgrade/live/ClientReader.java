@@ -59,11 +59,7 @@ final class ClientReader {
         Set<String> withGrpc = clients.stream().map(Client::address).collect(Collectors.toSet());
         for (NodeReader node : nodes) {
 
-            Parallel.map(
-                            services,
-                            PARALLEL,
-                            new Catalog(node.server()::once, node.kind())::subscribers)
-                    .stream()
+            Parallel.map(services, PARALLEL, node.catalog()::subscribers).stream()
                     .flatMap(List::stream)
                     .filter(one -> !clients.contains(Client.of(one.ip(), one.agent(), true)))
                     .forEach(one -> clients.add(Client.of(one.ip(), one.agent(), false)));

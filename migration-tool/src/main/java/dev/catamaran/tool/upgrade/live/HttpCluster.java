@@ -10,7 +10,6 @@ import dev.catamaran.tool.live.admin.AdminClient;
 import dev.catamaran.tool.live.admin.Order;
 import dev.catamaran.tool.live.admin.OrderResult;
 import dev.catamaran.tool.live.nacos.ClusterApi;
-import dev.catamaran.tool.live.nacos.ConfigClient;
 import dev.catamaran.tool.live.nacos.LiveServer;
 import dev.catamaran.tool.live.nacos.ServerApi;
 import dev.catamaran.tool.model.Member;
@@ -304,11 +303,7 @@ public final class HttpCluster implements ClusterClient, AutoCloseable {
 
     @Override
     public void removeEarlierConfigs(String address) throws IOException {
-        run(
-                address,
-                node ->
-                        CanaryCalls.removeEarlierConfigs(
-                                new ConfigClient(node.server(), node.kind())));
+        run(address, node -> CanaryCalls.removeEarlierConfigs(node.configs()));
     }
 
     @Override

@@ -36,7 +36,7 @@ record HttpContentClient(Function<String, NodeReader> nodes) implements ContentC
     private static final ConfigKey CANARY = CanaryCalls.configKey(Canary.FIRST_CONFIG);
 
     private ConfigClient configs(String address) throws IOException {
-        return new ConfigClient(nodes.apply(address).server(), nodes.apply(address).kind());
+        return nodes.apply(address).configs();
     }
 
     @Override

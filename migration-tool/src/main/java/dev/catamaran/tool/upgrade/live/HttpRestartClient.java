@@ -11,7 +11,6 @@ import dev.catamaran.tool.live.Parallel;
 import dev.catamaran.tool.live.nacos.Catalog;
 import dev.catamaran.tool.live.nacos.ClusterApi;
 import dev.catamaran.tool.live.nacos.ConfigCache;
-import dev.catamaran.tool.live.nacos.ConfigClient;
 import dev.catamaran.tool.live.nacos.ConfigPages;
 import dev.catamaran.tool.live.nacos.DistroClientReplicas;
 import dev.catamaran.tool.live.nacos.EditExpiry;
@@ -19,10 +18,8 @@ import dev.catamaran.tool.live.nacos.InstanceListCache;
 import dev.catamaran.tool.live.nacos.Instances;
 import dev.catamaran.tool.live.nacos.LegacyRaft;
 import dev.catamaran.tool.live.nacos.LiveServer;
-import dev.catamaran.tool.live.nacos.NamingClients;
 import dev.catamaran.tool.live.nacos.ServerApi;
 import dev.catamaran.tool.live.nacos.ServerCall;
-import dev.catamaran.tool.live.nacos.ServerKind;
 import dev.catamaran.tool.live.nacos.ServiceState;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.model.config.ConfigKey;
@@ -70,10 +67,6 @@ record HttpRestartClient(
 
     private LiveServer server(String address) {
         return nodes.apply(address).server();
-    }
-
-    private ServerKind kind(String address) throws IOException {
-        return nodes.apply(address).kind();
     }
 
     private ServerApi api(String address) throws IOException {
@@ -157,23 +150,21 @@ record HttpRestartClient(
 
     @Override
     public Set<String> replicas(String address, Set<String> connections) throws IOException {
-        List<String> ids =
-                new NamingClients(server(address)::once, kind(address)).ids().orElse(List.of());
+        List<String> ids = nodes.apply(address).clients().ids().orElse(List.of());
         return ids.stream().filter(connections::contains).collect(Collectors.toSet());
     }
 
     @Override
     public List<InstanceRecord> registeredOverHttp(String address, List<InstanceRecord> instances)
             throws IOException {
-        Optional<Set<String>> clients =
-                new NamingClients(server(address)::once, kind(address)).ids().map(Set::copyOf);
+        Optional<Set<String>> clients = nodes.apply(address).clients().ids().map(Set::copyOf);
         if (clients.isPresent()) {
             return instances.stream()
                     .filter(one -> clients.get().contains(one.key().address() + "#true"))
                     .toList();
         }
         // Nacos before 2.2 has no list of clients, but takes heartbeats only for HTTP clients
-        Instances calls = new Instances(server(address)::once, kind(address));
+        Instances calls = nodes.apply(address).instances();
         return Parallel.map(
                         instances,
                         PARALLEL,
@@ -274,7 +265,7 @@ record HttpRestartClient(
         Set<InstanceKey> ended = new HashSet<>(instances);
         List<ServiceKey> services =
                 instances.stream().map(InstanceKey::service).distinct().toList();
-        Catalog catalog = new Catalog(server(address)::once, kind(address));
+        Catalog catalog = nodes.apply(address).catalog();
         for (ServiceState service : Parallel.map(services, PARALLEL, catalog::read)) {
             service.instances().forEach(one -> ended.remove(one.key()));
         }
@@ -331,23 +322,16 @@ record HttpRestartClient(
         if (key == null || !nodes.apply(address).read().runsNacos2OrLater()) {
             return false;
         }
-        NodeReader owner =
-                nodes.apply(new NamingClients(server(address)::once, kind(address)).ownerOf(key));
-        if (!owner.read().runsNacos2OrLater()
-                || !new NamingClients(owner.server()::once, owner.kind()).isSilent(key, silence)) {
+        NodeReader owner = nodes.apply(nodes.apply(address).clients().ownerOf(key));
+        if (!owner.read().runsNacos2OrLater() || !owner.clients().isSilent(key, silence)) {
             return false;
         }
         // an instance with a heartbeat interval of its own may not be due yet
         Optional<InstanceRecord> listed =
-                new Instances(owner.server()::once, owner.kind())
-                        .list(key.service()).stream()
-                                .filter(one -> one.key().equals(key) && one.ephemeral())
-                                .filter(
-                                        one ->
-                                                !one.metadata()
-                                                        .containsKey(
-                                                                "preserved.heart.beat.interval"))
-                                .findFirst();
+                owner.instances().list(key.service()).stream()
+                        .filter(one -> one.key().equals(key) && one.ephemeral())
+                        .filter(one -> !one.metadata().containsKey("preserved.heart.beat.interval"))
+                        .findFirst();
         if (listed.isPresent()) {
             InstanceWriter.asAdmin(owner).write(Instances::removal, listed.get());
         }
@@ -356,7 +340,7 @@ record HttpRestartClient(
 
     @Override
     public void register(String address, List<InstanceRecord> instances) throws IOException {
-        Instances calls = new Instances(server(address)::once, kind(address));
+        Instances calls = nodes.apply(address).instances();
         // Nacos 1.x overwrites concurrent changes of one service
         Parallel.map(
                 instances.stream().collect(Collectors.groupingBy(InstanceRecord::service)).values(),
@@ -372,7 +356,7 @@ record HttpRestartClient(
     @Override
     public Map<ConfigKey, String> storedConfigs(String address) throws IOException {
         Map<ConfigKey, String> md5s = new HashMap<>();
-        ConfigPages pages = new ConfigClient(server(address), kind(address)).pagesOfAllNamespaces();
+        ConfigPages pages = nodes.apply(address).configs().pagesOfAllNamespaces();
         while (pages.hasNext()) {
             pages.next().stream()
                     .filter(row -> !row.shadow() && !row.key().group().equals(Canary.GROUP))
@@ -384,7 +368,7 @@ record HttpRestartClient(
     @Override
     public Set<ConfigKey> differingConfigs(String address, Map<ConfigKey, String> md5s)
             throws IOException {
-        return kind(address).has(Trait.LACKS_V1_API)
+        return nodes.apply(address).kind().has(Trait.LACKS_V1_API)
                 ? ConfigCache.differingOverGrpc(server(address), md5s)
                 : new ConfigCache(server(address)::once).differing(md5s);
     }

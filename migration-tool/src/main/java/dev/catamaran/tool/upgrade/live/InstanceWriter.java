@@ -3,7 +3,6 @@ package dev.catamaran.tool.upgrade.live;
 import dev.catamaran.registry.records.InstanceKey;
 import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.tool.live.nacos.Instances;
-import dev.catamaran.tool.live.nacos.NamingClients;
 import dev.catamaran.tool.live.nacos.ServerApi;
 import dev.catamaran.tool.live.nacos.ServerCall;
 import dev.catamaran.tool.live.nacos.ServerKind;
@@ -55,7 +54,7 @@ record InstanceWriter(NodeReader node, Function<NodeReader, Transport> transport
         if (state.standalone() || !Trait.SERVES_GRPC.test(state.version()) || node.isMember()) {
             return node;
         }
-        String address = new NamingClients(node.server()::once, node.kind()).ownerOf(key);
+        String address = node.clients().ownerOf(key);
         if (address.isEmpty()) {
             return node;
         }

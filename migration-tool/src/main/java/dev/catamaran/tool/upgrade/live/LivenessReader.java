@@ -3,7 +3,6 @@ package dev.catamaran.tool.upgrade.live;
 import dev.catamaran.registry.records.InstanceKey;
 import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.tool.live.Parallel;
-import dev.catamaran.tool.live.nacos.Catalog;
 import dev.catamaran.tool.live.nacos.NamingClients;
 import dev.catamaran.tool.upgrade.watch.Liveness;
 import java.io.IOException;
@@ -100,14 +99,11 @@ record LivenessReader(Function<String, NodeReader> nodes, Map<String, Set<String
     }
 
     private boolean isOffline(InstanceKey key, String address) throws IOException {
-        NodeReader node = nodes.apply(address);
-        return new Catalog(node.server()::once, node.kind())
-                .read(key.service()).instances().stream()
-                        .anyMatch(one -> one.key().equals(key) && !one.enabled());
+        return nodes.apply(address).catalog().read(key.service()).instances().stream()
+                .anyMatch(one -> one.key().equals(key) && !one.enabled());
     }
 
     private NamingClients clients(String address) throws IOException {
-        NodeReader node = nodes.apply(address);
-        return new NamingClients(node.server()::once, node.kind());
+        return nodes.apply(address).clients();
     }
 }

@@ -5,10 +5,14 @@ import static java.util.Objects.requireNonNull;
 import dev.catamaran.judgement.Phase;
 import dev.catamaran.tool.live.admin.AdminClient;
 import dev.catamaran.tool.live.admin.MemberStatus;
+import dev.catamaran.tool.live.nacos.Catalog;
 import dev.catamaran.tool.live.nacos.ClusterApi;
 import dev.catamaran.tool.live.nacos.ClusterApi.Node;
+import dev.catamaran.tool.live.nacos.ConfigClient;
 import dev.catamaran.tool.live.nacos.Generation;
+import dev.catamaran.tool.live.nacos.Instances;
 import dev.catamaran.tool.live.nacos.LiveServer;
+import dev.catamaran.tool.live.nacos.NamingClients;
 import dev.catamaran.tool.live.nacos.ServerApi;
 import dev.catamaran.tool.live.nacos.ServerCall;
 import dev.catamaran.tool.live.nacos.ServerKind;
@@ -242,6 +246,22 @@ record NodeReader(
 
     ServerApi api() throws IOException {
         return new ServerApi(this::ok, kind());
+    }
+
+    ConfigClient configs() throws IOException {
+        return new ConfigClient(server, kind());
+    }
+
+    Catalog catalog() throws IOException {
+        return new Catalog(server::once, kind());
+    }
+
+    Instances instances() throws IOException {
+        return new Instances(server::once, kind());
+    }
+
+    NamingClients clients() throws IOException {
+        return new NamingClients(server::once, kind());
     }
 
     ClusterApi cluster() throws IOException {

@@ -234,20 +234,12 @@ public final class Replay {
         }
         long tookMs = recordingMs + ticker.nowMs() - beganMs;
         skippedRoutes.removeIf(PublicRoutes::isMetrics);
+        String same = changes.isEmpty() ? ", with no difference beyond the known ones" : "";
+        String counts =
+                "%d of %d sampled reads in %d ms%s."
+                        .formatted(comparisons.size(), sampled, tookMs, same);
         StringJoiner lines = new StringJoiner("\n");
-        lines.add(
-                SUMMARY
-                        + (comparisons.isEmpty()
-                                ? "no reads."
-                                : "%d of %d sampled reads in %d ms%s."
-                                        .formatted(
-                                                comparisons.size(),
-                                                sampled,
-                                                tookMs,
-                                                changes.isEmpty()
-                                                        ? ", with no difference beyond the known"
-                                                                + " ones"
-                                                        : "")));
+        lines.add(SUMMARY + (comparisons.isEmpty() ? "no reads." : counts));
         changes.forEach(
                 (route, how) ->
                         lines.add(TrialNotes.DIFFERS + route + " " + Baseline.some(how) + "."));

@@ -23,7 +23,7 @@ record Action(String name, Stage lastStage, Set<Mark> reads, Set<Mark> writes, B
         void run(Restart restart) throws IOException, StepFailedException, InterruptedException;
     }
 
-    private Action(String name, Stage lastStage, Body body) {
+    Action(String name, Stage lastStage, Body body) {
         this(name, lastStage, Set.of(), Set.of(), body);
     }
 

@@ -7,12 +7,11 @@ import dev.catamaran.tool.upgrade.observer.Observer;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
 import dev.catamaran.tool.upgrade.plan.NodeState;
 import dev.catamaran.tool.upgrade.port.StepFailedException;
-import dev.catamaran.tool.upgrade.port.TrafficControl;
+import dev.catamaran.tool.upgrade.port.TrafficControl.Access;
 import dev.catamaran.tool.upgrade.watch.Expectation;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 
 /** Stops and starts all servers of a cluster together, in an offline upgrade. */
 final class AllServers {
@@ -33,7 +32,7 @@ final class AllServers {
                         restart.pauseUntil(restart.nowMs() + LAST_WRITES_MS);
                         if (!restart.job().usesMysql()) {
                             // later changes are dated by this reading's canary
-                            restart.gate().content(restart.step()).saveLastServed(restart.node());
+                            restart.content().saveLastServed(restart.node());
                             RaftSnapshots.takeAtEveryServer(restart.observer(), restart.job());
                         }
                     });
@@ -47,21 +46,14 @@ final class AllServers {
     /** From now on, some clients can write, so an undo would lose their writes. */
     static final Action END_UNDO = Action.always("end-undo", AllServers::noteReachable);
 
-    static final Action ADMIT =
-            Action.always(
-                    Restoration.ADMIT_CLIENTS.name(),
-                    restart -> {
-                        for (String node : restart.observer().addresses()) {
-                            restart.barrier().open(node);
-                        }
-                    });
+    static final Action ADMIT = Action.always(Restoration.ADMIT_CLIENTS.name(), AllServers::admit);
 
     static final Action ADOPT_HISTORY =
             Action.always(
                     "adopt-history",
                     restart -> {
                         if (!restart.job().usesExternalDatabase()) {
-                            restart.gate().content(restart.step()).adoptHistoryOf(restart.node());
+                            restart.content().adoptHistoryOf(restart.node());
                         }
                     });
 
@@ -75,12 +67,8 @@ final class AllServers {
     private AllServers() {}
 
     static Action command(CommandName command, Stage lastStage) {
-        return new Action(
-                command.key() + "-everywhere",
-                lastStage,
-                Set.of(),
-                Set.of(),
-                restart -> restart.job().onceAtAllNodesTogether(command));
+        Action.Body body = restart -> restart.job().onceAtAllNodesTogether(command);
+        return new Action(command.key() + "-everywhere", lastStage, body);
     }
 
     static boolean hasBegun(RunningJob job, Observer observer, CommandName command) {
@@ -134,6 +122,12 @@ final class AllServers {
         }
     }
 
+    static void admit(Restart restart) throws StepFailedException, InterruptedException {
+        for (String node : restart.observer().addresses()) {
+            restart.barrier().open(node);
+        }
+    }
+
     private static void noteReachable(Restart restart) throws IOException, InterruptedException {
         if (restart.facts().is(RestartFacts.Purpose.UPGRADE)
                 && !restart.job().has(Mark.REACHABLE)) {
@@ -153,16 +147,13 @@ final class AllServers {
         if (restart.resumedAt() == Stage.STARTED) {
             noteReachable(restart);
         }
+        boolean undoes = restart.facts().is(RestartFacts.Purpose.UNDO);
+        Access access = undoes ? Access.READ_ONLY : Access.ONLY_PEERS;
         for (NodeState node : restart.facts().cluster().nodes()) {
             // the rules of an earlier run have expired, and a second outage would help nobody
             if (restart.resumedAt() != Stage.STARTED
                     || !restart.facts().coming().runs().test(node)) {
-                restart.barrier()
-                        .restrict(
-                                node.address(),
-                                restart.facts().is(RestartFacts.Purpose.UNDO)
-                                        ? TrafficControl.Access.READ_ONLY
-                                        : TrafficControl.Access.ONLY_PEERS);
+                restart.barrier().restrict(node.address(), access);
             }
         }
     }

@@ -145,7 +145,7 @@ final class ClusterTransfer {
             observer.await("every server to list the persistent instances", READ_LIMIT, listed);
         }
         for (String node : observer.addresses()) {
-            restart.gate().content(restart.step()).requireKept(node);
+            restart.content().requireKept(node);
         }
     }
 
@@ -155,7 +155,7 @@ final class ClusterTransfer {
         List<String> answering = restart.facts().cluster().where(restart.facts().leaving().runs());
         if (answering.contains(restart.node())
                 && !restart.job().usesMysql()
-                && restart.gate().content(restart.step()).findsLoss(restart.node())) {
+                && restart.content().findsLoss(restart.node())) {
             requireConsent(
                     restart,
                     "the configs and users that were written to Derby since the upgrade, because"
@@ -205,8 +205,6 @@ final class ClusterTransfer {
                     "the rollback would lose %s\nTo roll back nevertheless, add --accept %s"
                             .formatted(loss, WRITES_LOST));
         }
-        restart.gate()
-                .content(restart.step())
-                .recordDifferences(restart.node(), List.of("lost: " + loss));
+        restart.recordDifferences(List.of("lost: " + loss));
     }
 }

@@ -47,11 +47,9 @@ final class ConfigReads {
                     restart.job().store().save(Saved.SERVED, served.toArray(StoredConfig[]::new));
                     return;
                 } catch (IOException e) {
-                    restart.job()
-                            .store()
-                            .log(
-                                    "no sample of configs from %s: %s"
-                                            .formatted(node, e.getMessage()));
+                    String line =
+                            "no sample of configs from %s: %s".formatted(node, e.getMessage());
+                    restart.job().store().log(line);
                 }
             }
         }
@@ -72,31 +70,15 @@ final class ConfigReads {
                 restart.facts().stopsAllServers() ? observer.addresses() : List.of(restart.node());
         Map<String, List<StoredConfig>> unserved = new TreeMap<>();
         nodes.forEach(node -> unserved.put(node, sample));
+        Parallel.Request<String, Map.Entry<String, List<StoredConfig>>> ask =
+                node -> Map.entry(node, client.unserved(node, unserved.getOrDefault(node, sample)));
         Observer.Check served =
                 () -> {
-                    Parallel.map(
-                                    List.copyOf(unserved.keySet()),
-                                    nodes.size(),
-                                    node ->
-                                            Map.entry(
-                                                    node,
-                                                    client.unserved(
-                                                            node,
-                                                            unserved.getOrDefault(node, sample))))
+                    Parallel.map(List.copyOf(unserved.keySet()), nodes.size(), ask)
                             .forEach(node -> unserved.put(node.getKey(), node.getValue()));
                     unserved.values().removeIf(List::isEmpty);
                     return unserved.entrySet().stream()
-                            .map(
-                                    node ->
-                                            "%s does not serve %d of %d configs that clients could read before: %s"
-                                                    .formatted(
-                                                            node.getKey(),
-                                                            node.getValue().size(),
-                                                            sample.size(),
-                                                            Baseline.some(
-                                                                    node.getValue().stream()
-                                                                            .map(StoredConfig::key)
-                                                                            .toList())))
+                            .map(node -> describe(node.getKey(), node.getValue(), sample.size()))
                             .toList();
                 };
         List<String> problems = observer.poll("the configs to be served", LIMIT, served);
@@ -109,11 +91,17 @@ final class ConfigReads {
                     String.join("\n", problems), List.copyOf(unserved.keySet()));
         }
         if (restart.facts().goesBack()) {
-            restart.gate().content(restart.step()).recordDifferences(restart.node(), problems);
+            restart.recordDifferences(problems);
             return;
         }
         throw new StepFailedException(
                 "clients would not get their configs. Read logs/config-dump.log of these servers",
                 problems);
+    }
+
+    private static String describe(String node, List<StoredConfig> unserved, int sampled) {
+        String some = Baseline.some(unserved.stream().map(StoredConfig::key).toList());
+        return "%s does not serve %d of %d configs that clients could read before: %s"
+                .formatted(node, unserved.size(), sampled, some);
     }
 }

@@ -79,8 +79,7 @@ final class ConfigRouting {
     private static void reloadCompanion(Restart restart) {
         Observer observer = restart.observer();
         try {
-            restart.job()
-                    .cluster()
+            restart.cluster()
                     .swaps()
                     .reloadConfigs(observer.file().companion().orElseThrow().address());
         } catch (IOException e) {

@@ -1,7 +1,6 @@
 package dev.catamaran.tool.upgrade.restart;
 
 import dev.catamaran.tool.live.nacos.ConfigClient;
-import dev.catamaran.tool.upgrade.gate.ContentGate;
 import dev.catamaran.tool.upgrade.observer.Observer;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import dev.catamaran.tool.upgrade.plan.Software;
@@ -22,9 +21,7 @@ public final class DefaultNamespace {
                     restart -> {
                         List<String> peers = restart.observer().state().running(Software.NACOS_2);
                         if (!peers.isEmpty()) {
-                            restart.gate()
-                                    .content(restart.step())
-                                    .repairDefaultNamespace(peers.get(0));
+                            restart.content().repairDefaultNamespace(peers.get(0));
                         }
                     });
 
@@ -35,8 +32,8 @@ public final class DefaultNamespace {
                     restart -> {
                         String node = restart.node();
                         if (!restart.cluster().node(node).runs(Software.NACOS_3)) {
-                            ContentGate content = restart.gate().content(restart.step());
-                            content.recordDifferences(node, content.repairDefaultNamespace(node));
+                            restart.recordDifferences(
+                                    restart.content().repairDefaultNamespace(node));
                         }
                     });
 

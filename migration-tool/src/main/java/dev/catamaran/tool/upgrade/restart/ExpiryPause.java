@@ -66,20 +66,7 @@ public record ExpiryPause(Observer observer, RunningJob job, Timers timers) {
 
     /** A longer pause would keep ended instances listed for longer than Nacos does. */
     static final Action AWAIT_HEARTBEATS =
-            Action.always(
-                            "await-heartbeats",
-                            restart ->
-                                    restart.gate()
-                                            .stayReady(
-                                                    restart.step(),
-                                                    restart.job().number(Mark.READY_SINCE),
-                                                    Collections.min(
-                                                            List.of(
-                                                                    HEARTBEAT_TIMEOUT,
-                                                                    restart.observer()
-                                                                            .file()
-                                                                            .times()
-                                                                            .settle()))))
+            Action.always("await-heartbeats", ExpiryPause::awaitHeartbeats)
                     .reading(Mark.READY_SINCE);
 
     static final Action RESUME = Action.always("resume-expiry", restart -> restart.pause().end());
@@ -148,6 +135,13 @@ public record ExpiryPause(Observer observer, RunningJob job, Timers timers) {
                     }
                 }
             };
+
+    private static void awaitHeartbeats(Restart restart)
+            throws StepFailedException, InterruptedException {
+        Duration settle = restart.observer().file().times().settle();
+        Duration wait = Collections.min(List.of(HEARTBEAT_TIMEOUT, settle));
+        restart.gate().stayReady(restart.step(), restart.job().number(Mark.READY_SINCE), wait);
+    }
 
     /** A server may have stopped a moment ago, and the others still move its instances. */
     private void settle() {

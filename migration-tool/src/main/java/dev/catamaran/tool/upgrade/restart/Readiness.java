@@ -86,7 +86,7 @@ final class Readiness {
                 () -> {
                     List<String> problems = new ArrayList<>();
                     for (String other : observer.file().peersOf(restart.node())) {
-                        if (!restart.job().cluster().swaps().takesTokenOf(restart.node(), other)) {
+                        if (!restart.cluster().swaps().takesTokenOf(restart.node(), other)) {
                             problems.add(
                                     "%s refuses the tokens of %s. Compare their token secrets"
                                             .formatted(restart.node(), other));

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Compares the persistent services and instances across a stop of all servers. Both readings are
@@ -98,46 +99,15 @@ final class RecordComparison {
         }
         // where clients may have deregistered instances, the gate applies allow-missing
         boolean judgesRemovals = restart.barrier().hasKeptClientsFrom(observer.addresses());
-        Observer.Check same =
-                () -> {
-                    List<String> found = new ArrayList<>();
-                    observer.retry(
-                                    "every node's records",
-                                    () -> observer.cluster().inventories(observer.addresses()))
-                            .forEach(
-                                    (node, now) ->
-                                            Agreement.differences(
-                                                            before.get(),
-                                                            now.records(),
-                                                            now.hidesEmptyClusters())
-                                                    .stream()
-                                                    .filter(
-                                                            one ->
-                                                                    one.kind()
-                                                                                    == Difference
-                                                                                            .Kind
-                                                                                            .CHANGED
-                                                                            ? !one.field()
-                                                                                    .equals(
-                                                                                            "healthy")
-                                                                            : one.kind()
-                                                                                            == Difference
-                                                                                                    .Kind
-                                                                                                    .REMOVED
-                                                                                    && judgesRemovals)
-                                                    .forEach(
-                                                            one ->
-                                                                    found.add(
-                                                                            Agreement.describe(
-                                                                                    one,
-                                                                                    "the stopped"
-                                                                                        + " server",
-                                                                                    node))));
-                    return found;
-                };
+        Predicate<Difference> counts =
+                one ->
+                        one.kind() == Difference.Kind.CHANGED
+                                ? !one.field().equals("healthy")
+                                : one.kind() == Difference.Kind.REMOVED && judgesRemovals;
+        Observer.Check same = () -> differences(observer, before.get(), counts);
         List<String> differences = observer.poll("the records from before the stop", LIMIT, same);
         if (restart.facts().goesBack()) {
-            restart.gate().content(restart.step()).recordDifferences(restart.node(), differences);
+            restart.recordDifferences(differences);
         } else if (!differences.isEmpty() && !restart.gate().accepts(Edits.CHANGED)) {
             throw new StepFailedException(
                     "persistent services or instances have changed during the restart. To go on"
@@ -146,6 +116,22 @@ final class RecordComparison {
                     differences);
         }
         job.set(Mark.RECORDS_COMPARED, restart.facts().purpose());
+    }
+
+    private static List<String> differences(
+            Observer observer, RegistryTable before, Predicate<Difference> counts)
+            throws StepFailedException, InterruptedException {
+        Observer.Call<Map<String, Inventory>> reading =
+                () -> observer.cluster().inventories(observer.addresses());
+        List<String> found = new ArrayList<>();
+        for (var node : observer.retry("every node's records", reading).entrySet()) {
+            Inventory now = node.getValue();
+            Agreement.differences(before, now.records(), now.hidesEmptyClusters()).stream()
+                    .filter(counts)
+                    .map(one -> Agreement.describe(one, "the stopped server", node.getKey()))
+                    .forEach(found::add);
+        }
+        return found;
     }
 
     /**

@@ -2,6 +2,7 @@ package dev.catamaran.tool.upgrade.restart;
 
 import dev.catamaran.tool.upgrade.barrier.ClientBarrier;
 import dev.catamaran.tool.upgrade.file.CommandName;
+import dev.catamaran.tool.upgrade.gate.ContentGate;
 import dev.catamaran.tool.upgrade.gate.Gate;
 import dev.catamaran.tool.upgrade.gate.Watcher;
 import dev.catamaran.tool.upgrade.job.RunningJob;
@@ -13,6 +14,7 @@ import dev.catamaran.tool.upgrade.port.StepFailedException;
 import dev.catamaran.tool.upgrade.settings.TemporarySettings;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 
 /** A restart under way: its facts, and the means with which its actions work. */
 record Restart(RestartFacts facts, Stage resumedAt, RunContext context) {
@@ -63,6 +65,14 @@ record Restart(RestartFacts facts, Stage resumedAt, RunContext context) {
 
     ClusterClient cluster() {
         return job().cluster();
+    }
+
+    ContentGate content() {
+        return gate().content(step());
+    }
+
+    void recordDifferences(List<String> differences) throws IOException {
+        content().recordDifferences(node(), differences);
     }
 
     void await(String what, Observer.Check check) throws StepFailedException, InterruptedException {

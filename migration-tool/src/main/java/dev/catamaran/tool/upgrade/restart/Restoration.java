@@ -107,9 +107,7 @@ record Restoration(Restart restart, Observer observer, RunningJob job, List<Stri
     }
 
     private void admitClients() throws StepFailedException, InterruptedException {
-        for (String node : nodes) {
-            restart.barrier().open(node);
-        }
+        AllServers.admit(restart);
         restart.watcher().expect(Expectation.CALM);
     }
 

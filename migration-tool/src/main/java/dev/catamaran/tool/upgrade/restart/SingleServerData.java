@@ -34,8 +34,6 @@ final class SingleServerData {
                     + " around the restart may be missing. catamaran migrate --from can read the"
                     + " stopped server's data";
 
-    /** The exit code of a Catamaran that does not know an action of {@code upgrade home}. */
-
     /**
      * The canary is among the server's last writes, so it shows whether the files have returned.
      */
@@ -90,11 +88,6 @@ final class SingleServerData {
                                 .anyMatch(one -> one.has(Step.Property.UPGRADES_NACOS)));
     }
 
-    private static void saveRecords(RunningJob job, String node, Inventory now) throws IOException {
-        job.store().saveCarried(now.records(), node);
-        job.set(Mark.RECORDS_SAVED);
-    }
-
     private static void writeCanary(Restart restart)
             throws IOException, StepFailedException, InterruptedException {
         Observer observer = restart.observer();
@@ -127,7 +120,8 @@ final class SingleServerData {
                                 + " apart");
                 return false;
             }
-            saveRecords(job, node, now);
+            job.store().saveCarried(now.records(), node);
+            job.set(Mark.RECORDS_SAVED);
         } catch (StepFailedException unreadable) {
             observer.warn(target + " cannot be read: " + unreadable.getMessage());
             return false;
@@ -142,27 +136,22 @@ final class SingleServerData {
         Observer observer = restart.observer();
         ManagedServer server = restart.facts().leaving();
         String node = restart.node();
-        ContentGate content = restart.gate().content(restart.step());
+        ContentGate content = restart.content();
         if (!observer.poll(node + " to answer", Duration.ZERO, server.answersAt(observer, node))
                 .isEmpty()) {
             if (wasUpgraded(restart.job())) {
                 observer.warn(
                         "if the old server uses Derby and cannot open that database, put"
                                 + " data/derby-data-before-N in its place");
-                content.recordDifferences(
-                        node,
-                        List.of(
-                                server.title()
-                                        + " did not answer, so its content and its records were not"
-                                        + " compared"));
+                String skipped =
+                        " did not answer, so its content and its records were not compared";
+                restart.recordDifferences(List.of(server.title() + skipped));
             }
         } else if (content.findsLoss(node)) {
-            content.recordDifferences(
-                    node,
-                    List.of(
-                            server.title()
-                                    + " has lost content. If it uses Derby, that database returns"
-                                    + " as it was before the upgrade"));
+            String loss =
+                    " has lost content. If it uses Derby, that database returns as it was before"
+                            + " the upgrade";
+            restart.recordDifferences(List.of(server.title() + loss));
             restart.job().set(Mark.LOST_CONTENT);
         } else {
             // the old server must not start on outdated configs; failures are retried later
@@ -220,12 +209,10 @@ final class SingleServerData {
             RegistryTable wanted = saved.orElse(now);
             Observer.Action write =
                     () -> {
-                        restart.job()
-                                .cluster()
+                        restart.cluster()
                                 .swaps()
                                 .write(node, RecordChanges.ofInstances(now, wanted));
-                        restart.job()
-                                .cluster()
+                        restart.cluster()
                                 .swaps()
                                 .write(node, RecordChanges.ofSettings(now, wanted));
                     };
@@ -233,9 +220,7 @@ final class SingleServerData {
             if (saved.isEmpty()
                     || !startsEmpty
                     || !restart.barrier().hasKeptClientsFrom(observer.addresses())) {
-                restart.gate()
-                        .content(restart.step())
-                        .recordDifferences(node, List.of(NOT_RETURNED));
+                restart.recordDifferences(List.of(NOT_RETURNED));
             }
         }
     }
