@@ -59,6 +59,12 @@
       <type>pom</type>
       <scope>test</scope>
     </dependency>
+    <!-- the database that the servers of a roll share -->
+    <dependency>
+      <groupId>org.apache.derby</groupId>
+      <artifactId>derbynet</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- scripted 1.x servers -->
     <dependency>
       <groupId>dev.catamaran</groupId>

@@ -66,6 +66,11 @@ record Release(
             "<dependency><groupId>io.netty</groupId><artifactId>netty-common</artifactId>"
                     + "<version>4.1.59.Final</version></dependency>";
 
+    /** Lets the servers of a cluster share one database. */
+    private static final String DERBY_CLIENT =
+            "<dependency><groupId>org.apache.derby</groupId><artifactId>derbyclient</artifactId>"
+                    + "<version>10.14.2.0</version></dependency>";
+
     Release {
         more = List.copyOf(more);
     }
@@ -104,6 +109,9 @@ record Release(
                 modules.stream()
                         .map(module -> dependency(module, ""))
                         .collect(Collectors.joining());
+        if (hasConfig) {
+            dependencies += DERBY_CLIENT;
+        }
         if (version.equals("2.1.2")) {
             dependencies += NETTY_OF_2_1_2;
         }
