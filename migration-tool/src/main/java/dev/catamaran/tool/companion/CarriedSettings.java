@@ -6,6 +6,7 @@ import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.registry.settings.NacosProperties;
 import dev.catamaran.registry.settings.ProcessSettings;
 import dev.catamaran.tool.companion.Setting.Fate;
+import dev.catamaran.tool.release.SettingNames;
 import dev.catamaran.tool.release.Trait;
 import dev.catamaran.tool.schema.DatabaseSettings;
 import java.util.ArrayList;
@@ -155,7 +156,8 @@ final class CarriedSettings {
         this.nacos1 = !direct || database.nacos1();
         Map<String, String> environment =
                 database.process().map(ProcessSettings::environment).orElse(Map.of());
-        Set<String> keys = new TreeSet<>(member.keys());
+        SettingNames names = database.names();
+        Set<String> keys = new TreeSet<>(member.keys().stream().map(names::earlierName).toList());
         keys.addAll(WELL_KNOWN);
         keys.addAll(RENAMED.keySet());
         for (String key : keys) {

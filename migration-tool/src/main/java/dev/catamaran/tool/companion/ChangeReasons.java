@@ -1,5 +1,6 @@
 package dev.catamaran.tool.companion;
 
+import dev.catamaran.tool.release.SettingNames;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -61,6 +62,9 @@ record ChangeReasons(List<Setting> fates) {
                             "the earlier release served these routes"));
 
     String of(String key) {
+        if (!SettingNames.LATEST.earlierName(key).equals(key)) {
+            return "this release prefers this name, and would otherwise take its own default";
+        }
         return Stream.of(
                         BY_KEY.stream()
                                 .filter(rule -> key.matches(rule.getKey()))

@@ -10,6 +10,7 @@ import dev.catamaran.registry.settings.NacosProperties;
 import dev.catamaran.registry.settings.ProcessSettings;
 import dev.catamaran.tool.jdbc.SessionTimeZone;
 import dev.catamaran.tool.model.Refusal;
+import dev.catamaran.tool.release.SettingNames;
 import dev.catamaran.tool.release.Trait;
 import dev.catamaran.tool.release.UpgradePolicy;
 import dev.catamaran.tool.schema.DatabaseSettings;
@@ -44,14 +45,6 @@ final class CompanionSettings {
     static final String IDENTITY_VALUE = AUTH + "server.identity.value";
     static final String TRUST_AGENT = AUTH + "enable.userAgentAuthWhite";
     private static final int MIN_KEY_BYTES = 32;
-
-    /**
-     * The names that Nacos 3.3 gives the authentication and database settings. They win even if
-     * empty.
-     */
-    static final Pattern NAMES_OF_3_3 =
-            Pattern.compile(
-                    "nacos\\.plugin\\.(auth\\.|datasource\\.db\\.|datasource-dialect\\.).*");
 
     private static final Pattern ESSENTIAL =
             Pattern.compile("(db\\.pool|nacos\\.config|nacos\\.core\\.auth\\.(ldap|caching))\\..*");
@@ -146,9 +139,10 @@ final class CompanionSettings {
         if (!findings.isEmpty()) {
             throw new Refusal(findings.stream().map(Finding::text).collect(joining("\n")));
         }
-        SortedMap<String, String> all = new TreeMap<>(base);
+        SortedMap<String, String> all = new TreeMap<>();
+        base.forEach((key, value) -> all.put(SettingNames.LATEST.earlierName(key), value));
         all.keySet().removeIf(key -> DROPPED.stream().anyMatch(key::startsWith));
-        all.keySet().removeIf(NAMES_OF_3_3.asMatchPredicate());
+
         // the distribution's access log records tokens and is never pruned
         all.put("server.tomcat.accesslog.enabled", "false");
         // from 2.3 on, Nacos would refuse long metadata and data ids beyond ASCII, which 1.x takes
@@ -184,7 +178,10 @@ final class CompanionSettings {
 
     /** Throws if a key that must never be dropped has a placeholder without a value. */
     private void requireEssentials() {
-        member.keys().stream().filter(ESSENTIAL.asMatchPredicate()).forEach(member::get);
+        member.keys().stream()
+                .map(database.names()::earlierName)
+                .filter(ESSENTIAL.asMatchPredicate())
+                .forEach(member::get);
     }
 
     private void copyContextPath() {

@@ -5,6 +5,7 @@ import dev.catamaran.registry.settings.NacosProperties;
 import dev.catamaran.registry.settings.ProcessSettings;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.model.Refusal;
+import dev.catamaran.tool.release.SettingNames;
 import dev.catamaran.tool.release.Trait;
 import dev.catamaran.tool.schema.DatabaseSettings;
 import java.util.List;
@@ -84,6 +85,7 @@ public final class ImageVariables {
     private final NacosProperties old;
     private final CompanionSettings derived;
     private final MountedSettings mounted;
+    private final SettingNames names;
     private final boolean nacos3;
     private final boolean ignoresStoredSwitches;
     private final boolean standalone;
@@ -98,12 +100,14 @@ public final class ImageVariables {
             ProcessSettings process, String release, Optional<String> seed, List<String> mounts) {
         this.mounted = new MountedSettings(process, mounts);
         this.seed = seed;
+        this.names =
+                MemberVersion.parse(release).map(SettingNames::of).orElse(SettingNames.EARLIEST);
         this.nacos3 = MemberVersion.parse(release).filter(Trait.NACOS_3).isPresent();
         this.ignoresStoredSwitches =
                 MemberVersion.parse(release).filter(Trait.IGNORES_STORED_SWITCHES).isPresent();
         this.standalone = DatabaseSettings.of(process).standalone();
         this.process = process;
-        this.old = process.properties();
+        this.old = DatabaseSettings.of(process).properties();
         this.derived = new CompanionSettings(DatabaseSettings.of(process), "the container");
     }
 
@@ -242,6 +246,7 @@ public final class ImageVariables {
                 settings.putIfAbsent(EXPOSED_ROUTES, "health");
             }
         }
+        names.addReferences(settings);
         mounted.addImports(settings);
         Map<String, String> references =
                 hasAllMounts ? mounted.removeFrom(settings, nacos3) : Map.of();

@@ -3,6 +3,7 @@ package dev.catamaran.tool.companion;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.catamaran.registry.settings.NacosProperties;
+import dev.catamaran.tool.release.SettingNames;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,7 +33,7 @@ record InPlaceSettingsEditor(NacosProperties old, String scripts) {
         Map<String, String> after = new TreeMap<>(wanted);
         after.replaceAll(
                 (key, value) ->
-                        earlierKeys(key)
+                        spellings(key)
                                 .flatMap(earlier -> placeholder(earlier, before, value).stream())
                                 .findFirst()
                                 .orElse(value));
@@ -42,7 +43,7 @@ record InPlaceSettingsEditor(NacosProperties old, String scripts) {
                         .anyMatch(
                                 entry ->
                                         isSecret(entry)
-                                                && earlierKeys(entry.getKey())
+                                                && spellings(entry.getKey())
                                                         .map(before::get)
                                                         .noneMatch(entry.getValue()::equals));
         if (addsSecret && !text.contains(SECRET_ADDED)) {
@@ -55,6 +56,12 @@ record InPlaceSettingsEditor(NacosProperties old, String scripts) {
     private static boolean isSecret(Map.Entry<String, String> entry) {
         return SECRET.matcher(entry.getKey() + "=" + entry.getValue()).find()
                 && !entry.getValue().matches("|\\$\\{.*}");
+    }
+
+    private static Stream<String> spellings(String key) {
+        return earlierKeys(key)
+                .flatMap(one -> Stream.of(SettingNames.LATEST.newName(one), one))
+                .distinct();
     }
 
     /** The keys from which this one may have its value. */

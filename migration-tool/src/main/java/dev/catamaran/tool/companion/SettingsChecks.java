@@ -4,7 +4,6 @@ import dev.catamaran.registry.settings.NacosProperties;
 import dev.catamaran.registry.settings.ProcessSettings;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.model.Refusal;
-import dev.catamaran.tool.release.Trait;
 import dev.catamaran.tool.schema.DatabaseSettings;
 import dev.catamaran.tool.schema.SchemaException;
 import java.io.IOException;
@@ -104,20 +103,6 @@ final class SettingsChecks {
                                         "Move them into conf/application.properties, and restart"
                                                 + " the server without it."))
                 .forEach(findings::add);
-        List<String> renamed =
-                settings.keys().stream()
-                        .filter(CompanionSettings.NAMES_OF_3_3.asMatchPredicate())
-                        .sorted()
-                        .toList();
-        if (!renamed.isEmpty() && Trait.RENAMES_PLUGIN_SETTINGS.test(process.version())) {
-            findings.add(
-                    new Finding(
-                            "unreadable-setting",
-                            "the server uses the new names %s, which Catamaran does not read"
-                                    .formatted(renamed),
-                            "Set the same values under their names of Nacos 3.2, remove these keys,"
-                                    + " and restart the server."));
-        }
         for (ProcessSettings.SettingsFile file : process.files()) {
             if (logins
                     && file.changed()

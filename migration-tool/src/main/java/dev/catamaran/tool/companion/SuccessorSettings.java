@@ -8,6 +8,7 @@ import dev.catamaran.registry.settings.ProcessSettings;
 import dev.catamaran.tool.home.DurableFiles;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.model.Refusal;
+import dev.catamaran.tool.release.SettingNames;
 import dev.catamaran.tool.release.Trait;
 import dev.catamaran.tool.schema.DatabaseSettings;
 import dev.catamaran.tool.schema.SchemaException;
@@ -136,6 +137,7 @@ public final class SuccessorSettings {
                         Nacos3Settings.overrideInherited(settings, member.database().properties());
             }
         }
+        SettingNames.of(nacos.version()).addReferences(settings);
         Properties properties = new Properties();
         properties.putAll(settings);
         ByteArrayOutputStream text = new ByteArrayOutputStream();

@@ -21,6 +21,7 @@ record ReleaseTable(
         List<Minor> releases,
         Map<String, ReleaseRange> traits,
         Map<String, ReleaseRange> rocksdb,
+        Map<String, Map<String, String>> renamedSettings,
         Map<String, String> waypoints,
         Map<String, Map<String, String>> stockFiles,
         Map<String, Advisory.Entry> advisories,

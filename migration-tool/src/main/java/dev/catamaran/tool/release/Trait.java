@@ -115,6 +115,8 @@ public enum Trait implements Predicate<MemberVersion> {
     EXPOSES_METRICS_BY_DEFAULT,
     /** Whether it follows a change of its token secret and server identity while it runs. */
     RELOADS_SECURITY_SETTINGS,
+    /** Whether it nevertheless keeps its token secret until it is restarted. */
+    KEEPS_TOKEN_SECRET,
     /** Whether its console asks for a login even while logins are off. */
     ALWAYS_SHOWS_LOGIN_PAGE,
     /** Whether it binds to LDAP as the user who logs in, without searching first. */
@@ -122,9 +124,7 @@ public enum Trait implements Predicate<MemberVersion> {
     /** Whether its authentication and database support are jars in the folder {@code plugins}. */
     SHIPS_PLUGINS,
     /** Whether LDAP works only if the operator adds {@code spring-ldap-core}. */
-    LACKS_LDAP_LIBRARY,
-    /** Whether it prefers the new names of the authentication and database settings. */
-    RENAMES_PLUGIN_SETTINGS;
+    LACKS_LDAP_LIBRARY;
 
     public ReleaseRange releases() {
         return requireNonNull(ReleaseTable.CURRENT.traits().get(key()), key());

@@ -6,6 +6,7 @@ import dev.catamaran.registry.settings.SavedText;
 import dev.catamaran.tool.home.ServerJar;
 import dev.catamaran.tool.model.ClusterConf;
 import dev.catamaran.tool.release.DerbyRemedy;
+import dev.catamaran.tool.release.SettingNames;
 import dev.catamaran.tool.release.Trait;
 import java.io.IOException;
 import java.io.InputStream;
@@ -64,7 +65,7 @@ public record DatabaseSettings(
     public static DatabaseSettings of(ProcessSettings process) {
         Map<String, String> options = process.command().options();
         return new DatabaseSettings(
-                process.properties(),
+                process.properties().preferring(SettingNames.ofServer(process.version())::newName),
                 Boolean.parseBoolean(options.get("nacos.standalone"))
                         || Boolean.parseBoolean(options.get("embeddedStorage")),
                 Trait.NACOS_1.test(process.version()),
@@ -111,12 +112,15 @@ public record DatabaseSettings(
                     home.toString(),
                     "Name the home of a server or member, the folder that holds conf and data.");
         }
-        return new DatabaseSettings(
-                new NacosProperties(files, Map.of(), environment),
-                Files.isDirectory(home.resolve(DERBY_FOLDER)) && !isClusterWithoutDerby(home),
+        String release =
                 ServerJar.read(home.resolve(ServerJar.PATH))
-                        .filter(jar -> Trait.NACOS_1.test(jar.version()))
-                        .isPresent(),
+                        .map(jar -> jar.version().text())
+                        .orElse("");
+        return new DatabaseSettings(
+                new NacosProperties(files, Map.of(), environment)
+                        .preferring(SettingNames.ofServer(release)::newName),
+                Files.isDirectory(home.resolve(DERBY_FOLDER)) && !isClusterWithoutDerby(home),
+                Trait.NACOS_1.test(release),
                 Optional.empty());
     }
 
@@ -189,6 +193,11 @@ public record DatabaseSettings(
         return version.isEmpty()
                 || !(key.startsWith("nacos.core.auth." + unread + ".token.")
                         || key.equals("server.contextPath"));
+    }
+
+    /** The names under which the server prefers its settings. */
+    public SettingNames names() {
+        return SettingNames.ofServer(process.map(ProcessSettings::version).orElse(""));
     }
 
     /** The value of the first of these keys that the server reads and that has one. */

@@ -118,11 +118,22 @@ traits:
   stamps-configs-in-java-zone: 2.1.1 until 2.4.0
   exposes-metrics-by-default: 2.0.0 until 2.1.0
   reloads-security-settings: 2.3.0
+  keeps-token-secret: 3.3.0
   always-shows-login-page: 0.0.0 until 2.2.2
   binds-ldap-users-directly: 2.0.0 until 2.1.0
   ships-plugins: 3.2.0
   lacks-ldap-library: 3.2.2
-  renames-plugin-settings: 3.3.0
+
+# From each release on, the name that wins over an earlier one. A name that ends in a dot is a
+# prefix. Only names that the jar or the official image gives a default need an entry.
+renamed-settings:
+  3.3.0:
+    spring.sql.init.platform: nacos.plugin.datasource-dialect.type
+    db.: nacos.plugin.datasource.db.
+    nacos.core.auth.system.type: nacos.plugin.auth.type
+    nacos.core.auth.caching.enabled: nacos.plugin.auth.nacos.caching.enabled
+    nacos.core.auth.nacos.anonymous.ai.enabled: nacos.plugin.auth.nacos.anonymous.ai.enabled
+    nacos.core.auth.plugin.nacos.token.: nacos.plugin.auth.nacos.token.
 
 # The RocksDB that writes the raft logs.
 rocksdb:

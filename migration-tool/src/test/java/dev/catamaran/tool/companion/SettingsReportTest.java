@@ -11,6 +11,7 @@ import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.schema.DatabaseSettings;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -28,6 +29,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.json.JsonMapper;
 
 /** From the {@code /proc} folder of a 1.x server to its report and the next servers' settings. */
 class SettingsReportTest {
@@ -466,6 +469,96 @@ class SettingsReportTest {
                 environment);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "3.2.4, nacos.core.auth.plugin.nacos.token., nacos.core.auth.system.type, db., false",
+        "3.2.4, nacos.core.auth.plugin.nacos.token., nacos.core.auth.system.type, db., true",
+        "3.3.1, nacos.plugin.auth.nacos.token., nacos.plugin.auth.type,"
+                + " nacos.plugin.datasource.db., false",
+        "3.3.1, nacos.plugin.auth.nacos.token., nacos.plugin.auth.type,"
+                + " nacos.plugin.datasource.db., true"
+    })
+    void nacos33GetsEachValueUnderTheNameThatItPrefers(
+            String running, String token, String type, String db, boolean inPlace)
+            throws Exception {
+        release = running;
+        String padded =
+                Base64.getEncoder()
+                        .encodeToString(
+                                "a secret of thirty-two letters.."
+                                        .getBytes(StandardCharsets.UTF_8));
+        ProcessSettings process =
+                process(
+                        "%1$ssecret.key=%2$s\n%1$sexpire.seconds=3600\n%3$s=ldap\n%4$surl.0=jdbc:mysql://127.0.0.1:2,127.0.0.1:3/own\n%4$spool.config.maximumPoolSize=77\n"
+                                .formatted(token, padded, type, db),
+                        "",
+                        "");
+        Map<String, String> wanted =
+                Map.of(
+                        "nacos.plugin.auth.nacos.token.secret.key", padded,
+                        "nacos.plugin.auth.nacos.token.expire.seconds", "3600",
+                        "nacos.plugin.auth.type", "ldap",
+                        "nacos.plugin.datasource-dialect.type", "mysql",
+                        "nacos.plugin.datasource.db.url.0",
+                                "jdbc:mysql://127.0.0.1:2,127.0.0.1:3/own",
+                        "nacos.plugin.datasource.db.password.0", "hidden",
+                        "nacos.plugin.datasource.db.pool.config.maximumPoolSize", "77");
+
+        Path nacos = writeFor("3.3.2", process, inPlace);
+        NacosProperties onHost =
+                new NacosProperties(
+                        DatabaseSettings.entries(nacos.resolve("conf/application.properties")),
+                        Map.of(),
+                        Map.of());
+        Map<String, String> variables =
+                new ImageVariables(process, "3.3.2", Optional.empty(), List.of()).nacos2();
+        NacosProperties inImage =
+                new NacosProperties(
+                        JsonMapper.shared()
+                                .readValue(
+                                        variables.get("SPRING_APPLICATION_JSON"),
+                                        new TypeReference<Map<String, String>>() {}),
+                        Map.of(),
+                        variables);
+
+        wanted.forEach(
+                (key, value) -> {
+                    assertThat(onHost.get(key)).as(key).contains(value);
+                    assertThat(inImage.get(key)).as(key).contains(value);
+                });
+        assertThat(SettingsChecks.ofProcess(process, false)).isEmpty();
+    }
+
+    @Test
+    void onlyNacos33PrefersTheNewNames() throws Exception {
+        String both =
+                "nacos.core.auth.plugin.nacos.token.expire.seconds=3600\n"
+                        + "nacos.plugin.auth.nacos.token.expire.seconds=600\n";
+        for (Map.Entry<String, String> server :
+                Map.of("3.2.4", "3600", "3.3.1", "600").entrySet()) {
+            release = server.getKey();
+            CompanionSettings next =
+                    new CompanionSettings(DatabaseSettings.of(process(both, "", "")), "home");
+
+            assertThat(next.value(CompanionSettings.EXPIRY)).isEqualTo(server.getValue());
+        }
+    }
+
+    @Test
+    void aSecretFromAVariableStaysOutOfTheFileOfNacos33() throws Exception {
+        release = "3.3.1";
+        ProcessSettings process =
+                process(
+                        "nacos.plugin.datasource.db.password.0=${OWN_PASSWORD}\n",
+                        "",
+                        "OWN_PASSWORD=private");
+
+        assertThat(writeFor("3.3.2", process, true).resolve("conf/application.properties"))
+                .content()
+                .contains("${OWN_PASSWORD}")
+                .doesNotContain("private");
+    }
+
     @Test
     void aNacos3KeepsItsPortAndPathAndOpensNothing() throws Exception {
         release = "3.0.3";
@@ -556,11 +649,16 @@ class SettingsReportTest {
     }
 
     private Path writeFor3(ProcessSettings process, boolean inPlace) throws Exception {
+        return writeFor("3.0.3", process, inPlace);
+    }
+
+    private Path writeFor(String target, ProcessSettings process, boolean inPlace)
+            throws Exception {
         write("member/bin/startup.sh", "");
         environment.put(
                 ProcessSettings.VARIABLE,
                 Files.write(folder.resolve("saved.json"), process.toJson()).toString());
-        Path nacos = CompanionFiles.distribution(folder, "3.0.3");
+        Path nacos = CompanionFiles.distribution(folder, target);
         SuccessorSettings.write(nacos, home(), ADDRESS, environment, inPlace);
         return nacos;
     }

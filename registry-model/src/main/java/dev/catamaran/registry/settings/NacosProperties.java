@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -86,7 +87,9 @@ public final class NacosProperties {
     private final Map<String, String> arguments;
     private final Map<String, String> environment;
     private final boolean ofProcess;
-    private final Map<String, String> renamedKeys;
+
+    /** For each key, the newer one that the server prefers; the key itself if there is none. */
+    private final UnaryOperator<String> preferredKey;
 
     /** Before 1.4, Nacos reads the login switch past Spring: from a JVM property or the file. */
     private final boolean plainLoginSwitch;
@@ -120,7 +123,7 @@ public final class NacosProperties {
                 .filter(pair -> pair.length == 2)
                 .forEach(pair -> this.environment.putIfAbsent(pair[0], pair[1]));
         this.ofProcess = false;
-        this.renamedKeys = Map.of();
+        this.preferredKey = UnaryOperator.identity();
         this.plainLoginSwitch = false;
     }
 
@@ -132,8 +135,24 @@ public final class NacosProperties {
         this.arguments = process.command().arguments();
         this.environment = process.environment();
         this.ofProcess = true;
-        this.renamedKeys = process.version().startsWith("3.") ? KEYS_OF_3X : Map.of();
+        Map<String, String> renamed = process.version().startsWith("3.") ? KEYS_OF_3X : Map.of();
+        this.preferredKey = key -> renamed.getOrDefault(key, key);
         this.plainLoginSwitch = process.version().matches("1\\.[0-3]\\..*");
+    }
+
+    private NacosProperties(NacosProperties same, UnaryOperator<String> newName) {
+        this.files.putAll(same.files);
+        this.jvm = same.jvm;
+        this.arguments = same.arguments;
+        this.environment = same.environment;
+        this.ofProcess = same.ofProcess;
+        this.preferredKey = key -> newName.apply(same.preferredKey.apply(key));
+        this.plainLoginSwitch = same.plainLoginSwitch;
+    }
+
+    /** The same settings, where a key has the value of its new name if any source sets that. */
+    public NacosProperties preferring(UnaryOperator<String> newName) {
+        return new NacosProperties(this, newName);
     }
 
     /**
@@ -255,7 +274,12 @@ public final class NacosProperties {
 
     /** Whether the command or a variable sets this key, and not a file. */
     public boolean isOverridden(String key) {
-        return find(key).filter(value -> !value.equals(files.get(key))).isPresent();
+        return find(key)
+                .filter(
+                        value ->
+                                !value.equals(files.get(key))
+                                        && !value.equals(files.get(preferredKey.apply(key))))
+                .isPresent();
     }
 
     /** The variables that give a value to one of the {@link #keys}, or to one of these. */
@@ -266,7 +290,10 @@ public final class NacosProperties {
         open.addAll(List.of(moreKeys));
         while (!open.isEmpty()) {
             String key = open.pop();
-            Optional<Value> value = seen.add(key) ? find(key) : Optional.empty();
+            Optional<Value> value = seen.add(key) ? findExactly(key) : Optional.empty();
+            if (!seen.contains(preferredKey.apply(key))) {
+                open.add(preferredKey.apply(key));
+            }
             if (value.isPresent()) {
                 if (value.get().source().startsWith(VARIABLE)) {
                     used.add(value.get().source().substring(VARIABLE.length()));
@@ -282,9 +309,7 @@ public final class NacosProperties {
     }
 
     private Optional<Value> find(String key) {
-        return Optional.ofNullable(renamedKeys.get(key))
-                .flatMap(this::findExactly)
-                .or(() -> findExactly(key));
+        return findExactly(preferredKey.apply(key)).or(() -> findExactly(key));
     }
 
     private Optional<Value> findExactly(String key) {
@@ -334,7 +359,8 @@ public final class NacosProperties {
                     placeholders.replaceAll(
                             found ->
                                     Matcher.quoteReplacement(
-                                            raw(found.group(1))
+                                            findExactly(found.group(1))
+                                                    .map(Value::text)
                                                     .or(() -> Optional.ofNullable(found.group(2)))
                                                     .orElseThrow(
                                                             () ->

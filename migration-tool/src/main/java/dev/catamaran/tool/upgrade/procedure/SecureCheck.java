@@ -45,6 +45,16 @@ record SecureCheck(Observer observer, PlatformInspector platform, Set<String> ac
                             "no-way",
                             "secure needs Nacos 2.3 or later, and " + state.release() + " runs",
                             "upgrade first"));
+        } else if (state.has(Exposure.TOKEN_SECRET)
+                && Trait.KEEPS_TOKEN_SECRET.test(state.release())) {
+            findings.add(
+                    new Finding(
+                            "",
+                            "no-way",
+                            "Nacos %s takes a new token secret only at a start"
+                                    .formatted(state.release()),
+                            "set a new secret on every server, and restart all servers and then"
+                                    + " their applications in a maintenance window"));
         } else {
             findings.addAll(fixedSettings(state, stored));
             findings.addAll(callers(state));
