@@ -97,6 +97,15 @@ class OfflineTest {
         assertEnds(run, run.upgrade(), Outcome.UPGRADED, "2.5.1", node);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"10.0.0.1:8848", "10.0.0.2:8848", "10.0.0.3:8848"})
+    void aServerThatHasStartedAloneWakesItsPeers(String node) {
+        Simulation run = cluster(1, 3, "1.4.2");
+        run.cluster.swaps.nodeThatStartsAlone = node;
+
+        assertEnds(run, run.upgrade(), Outcome.UPGRADED, "2.5.1", node);
+    }
+
     @Test
     void theSummaryTellsAFailedAttemptsOutageFromThePlannedOne() {
         Simulation run = cluster(1, 2, "1.4.2");

@@ -42,6 +42,18 @@ class PausedChecksTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"5000, false", "600000, true"})
+    void aTimerThatCannotBeSetIsReportedOnlyIfThatLasts(long refusesLoginsMs, boolean warns) {
+        Simulation run = cluster("2.4.3");
+        run.cluster.advance(5_000);
+        run.cluster.restarts.refusesLoginsMs = refusesLoginsMs;
+
+        assertThat(run.upgrade().outcome()).isEqualTo(Outcome.UPGRADED);
+        assertThat(run.output.stream().anyMatch(line -> line.contains("may not resume its checks")))
+                .isEqualTo(warns);
+    }
+
     @Test
     void aLivingDriverKeepsThePauseThroughALongRestartAndLeavesNoTimer() {
         Simulation run = cluster("2.4.3");

@@ -419,6 +419,9 @@ final class SimulatedCluster implements ClusterClient, Platform, PlatformInspect
         if (!answers(machine)) {
             return NodeState.unread(address, Software.NONE, "nothing answers");
         }
+        if (swaps.isInWarmUp(machine)) {
+            return NodeState.unread(address, machine.process, "answered 503: server is DOWN now");
+        }
         Map<String, String> members = new TreeMap<>();
         machines.forEach(
                 one ->

@@ -23,6 +23,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.Timer;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -99,6 +100,9 @@ final class SimulatedRestarts implements RestartClient, TrafficControl {
     private final Map<List<String>, Long> timers = new HashMap<>();
 
     private final Set<String> timersThatStore = new HashSet<>();
+
+    /** How long a server refuses logins after it has opened its port. */
+    long refusesLoginsMs;
 
     /** Whether the nodes can run timers. Otherwise only the driver's machine can. */
     boolean nodesRunTimers = true;
@@ -392,6 +396,12 @@ final class SimulatedRestarts implements RestartClient, TrafficControl {
     }
 
     @Override
+    public Map<String, String> leaders(String address) throws IOException {
+        cluster.reach(address);
+        return Map.of(cluster.swaps.shownGroup(), cluster.leader.address);
+    }
+
+    @Override
     public void transferLeader(String address, String group, String successor) throws IOException {
         if (group.equals("nacos_config")) {
             cluster.reach(address);
@@ -488,6 +498,9 @@ final class SimulatedRestarts implements RestartClient, TrafficControl {
     public Timer timerToResumeChecks(String address, boolean stored) throws IOException {
         if (!cluster.answers(cluster.machine(address))) {
             throw new IOException(address + " does not answer");
+        }
+        if (cluster.nowMs() < cluster.machine(address).answersAtMs + refusesLoginsMs) {
+            throw new IOException("the login was refused");
         }
         return new Timer(Timer.CHECKS, Duration.ofMinutes(4), List.of(stored ? "store" : "set"));
     }

@@ -71,6 +71,9 @@ final class SimulatedSwaps implements SwapClient {
     /** A node on Derby whose later release opens its port only after a second election. */
     String nodeThatMissesElection = "";
 
+    /** A node on Derby whose peers all miss the election, so that it stays in its warm-up. */
+    String nodeThatStartsAlone = "";
+
     /** How long a server on Derby writes its config files, once it has heard of a leader. */
     long dumpMs;
 
@@ -89,7 +92,19 @@ final class SimulatedSwaps implements SwapClient {
     }
 
     boolean usesDerby() {
-        return !nodeThatMissesElection.isEmpty();
+        return !(nodeThatMissesElection + nodeThatStartsAlone).isEmpty();
+    }
+
+    private boolean missesElection(SimulatedCluster.Machine machine) {
+        return machine.address.equals(nodeThatMissesElection)
+                || !(nodeThatStartsAlone.isEmpty() || machine.address.equals(nodeThatStartsAlone));
+    }
+
+    boolean isInWarmUp(SimulatedCluster.Machine machine) {
+        return machine.address.equals(nodeThatStartsAlone)
+                && machine.version.equals(target)
+                && cluster.machines.stream()
+                        .allMatch(peer -> peer == machine || peer.answersAtMs > cluster.nowMs());
     }
 
     /** The raft group whose leader a server shows. */
@@ -109,11 +124,13 @@ final class SimulatedSwaps implements SwapClient {
     void transferConfigLeader(String successor) {
         SimulatedCluster.Machine next = cluster.machine(successor);
         if (next != cluster.leader) {
-            SimulatedCluster.Machine waiting = cluster.machine(nodeThatMissesElection);
-            if (waiting.answersAtMs == Long.MAX_VALUE) {
-                waiting.answersAtMs = cluster.nowMs() + dumpMs;
-            } else if (waiting.answersAtMs > cluster.nowMs()) {
-                cluster.content.withoutFiles.add(waiting.address);
+            for (SimulatedCluster.Machine waiting :
+                    cluster.machines.stream().filter(this::missesElection).toList()) {
+                if (waiting.answersAtMs == Long.MAX_VALUE) {
+                    waiting.answersAtMs = cluster.nowMs() + dumpMs;
+                } else if (waiting.answersAtMs > cluster.nowMs()) {
+                    cluster.content.withoutFiles.add(waiting.address);
+                }
             }
             cluster.leader = next;
         }
@@ -191,8 +208,8 @@ final class SimulatedSwaps implements SwapClient {
                     machine.hangsAtStart =
                             isNew
                                     && (isDatabaseBeingConverted()
-                                            || List.of(hangingNode, nodeThatMissesElection)
-                                                    .contains(machine.address));
+                                            || machine.address.equals(hangingNode)
+                                            || missesElection(machine));
                     // the commands of one round take at most 3 s each
                     cluster.forbid(
                             isNew
@@ -289,8 +306,7 @@ final class SimulatedSwaps implements SwapClient {
             reported.put(machine.address, release);
         }
         cluster.stopped(machine).version = release;
-        machine.hangsAtStart =
-                release.equals(hangingRelease) || machine.address.equals(nodeThatMissesElection);
+        machine.hangsAtStart = release.equals(hangingRelease) || missesElection(machine);
         cluster.launch(machine, software(release));
     }
 

@@ -3,8 +3,9 @@ package dev.catamaran.it.upgrade;
 import java.io.IOException;
 
 /**
- * Causes elections while the new servers write thousands of configs from Derby to their files. A
- * second announcement of a leader makes Nacos erase those files, and never write them again.
+ * Slows a new server down while it writes thousands of configs from Derby to its files, so that the
+ * driver moves the leader meanwhile. A second announcement of a leader makes Nacos erase those
+ * files, and never write them again.
  */
 final class DisturbedDump {
 
@@ -15,8 +16,8 @@ final class DisturbedDump {
             "cs/configs?tenant=shop&group=MANY&dataId=c[1-%d]".formatted(CONFIGS);
 
     /**
-     * Pauses the host's next server once, for longer than an election timeout, in the middle of its
-     * dump.
+     * Slows the host's next server from the middle of its dump until it begins another. No pause is
+     * as long as a raft call may take, since the start would then fail.
      */
     private static final String PAUSE =
             """
@@ -24,7 +25,12 @@ final class DisturbedDump {
             old=$(servers)
             until pid=$(servers) && [ "$pid" != "$old" ]; do sleep 0.5; done
             until files=$(ls -f /opt/nacos/data/tenant-config-data/shop/MANY | wc -l); [ $files -gt 300 ] && [ $files -lt %d ]; do sleep 0.02; done
-            kill -STOP $pid; sleep 8; kill -CONT $pid
+            dumps() { grep -c 'start clear all config-info' /opt/nacos/logs/config-server.log; }
+            first=$(dumps)
+            for second in $(seq 200); do
+                [ $(dumps) = $first ] || break
+                kill -STOP $pid; sleep 1; kill -CONT $pid; sleep 0.03
+            done
             """
                     .formatted(CONFIGS);
 
@@ -39,12 +45,10 @@ final class DisturbedDump {
     void play() throws IOException {
         content.seed();
         content.shell("call POST '%s&content=kept' -Z --parallel-max 8 >/dev/null".formatted(ALL));
-        for (int host : Hosts.NUMBERS) {
-            run.hosts.on(
-                    host,
-                    "cat >/root/pause.sh <<'END'\n%sEND\nsystemd-run sh /root/pause.sh"
-                            .formatted(PAUSE));
-        }
+        run.hosts.on(
+                3,
+                "cat >/root/pause.sh <<'END'\n%sEND\nsystemd-run sh /root/pause.sh"
+                        .formatted(PAUSE));
         run.softly
                 .assertThat(run.upgrade(run.row.to()))
                 .as("the driver's repair")

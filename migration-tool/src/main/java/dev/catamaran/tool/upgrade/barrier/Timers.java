@@ -30,6 +30,7 @@ public final class Timers {
 
     // guarded by this
     private final Map<String, Long> renewAtMs = new HashMap<>();
+    private final Set<String> failedLast = new HashSet<>();
     private final Set<String> warned = new HashSet<>();
     private boolean stored;
     private @Nullable Runnable stopRenewing;
@@ -84,6 +85,7 @@ public final class Timers {
         try {
             Timer timer = client.timerToResumeChecks(node, stored);
             if (set(node, timer)) {
+                failedLast.remove(node);
                 return timer.delay().dividedBy(4);
             }
         } catch (IOException e) {
@@ -96,6 +98,9 @@ public final class Timers {
             // its peers resume the stored pause, and an old timer would catch the next server's
             // start
             cancel(node);
+        } else if (failedLast.add(node)) {
+            // with its cache of users, Nacos refuses every login in its first seconds
+            return Duration.ofSeconds(10);
         } else if (warned.add(node)) {
             observer.warn(
                     "if the driver dies, %s may not resume its checks by itself: %s"

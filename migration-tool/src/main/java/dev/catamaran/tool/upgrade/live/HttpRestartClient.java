@@ -121,6 +121,11 @@ record HttpRestartClient(
     }
 
     @Override
+    public Map<String, String> leaders(String address) throws IOException {
+        return NodeReader.leaders(nodes.apply(address).self());
+    }
+
+    @Override
     public void transferLeader(String address, String group, String successor) throws IOException {
         String raft = Member.parse(successor).orElseThrow().raft();
         nodes.apply(address).cluster().transferLeader(group, raft);

@@ -147,13 +147,8 @@ record NodeReader(
 
     private NodeState nacos(Software software, String version) throws IOException {
         List<String> problems = new ArrayList<>(namingProblems());
-        Node self =
-                cluster().self().orElseThrow(() -> new IOException("it does not report its state"));
-        Map<String, String> leaders = new TreeMap<>();
-        for (Map.Entry<String, ClusterApi.Group> group : self.groups().entrySet()) {
-            Optional<Member> leader = group.getValue().leader().flatMap(Member::ofRaft);
-            leaders.put(group.getKey(), leader.map(Member::toString).orElse(""));
-        }
+        Node self = self();
+        Map<String, String> leaders = leaders(self);
         if (software == Software.NACOS_1) {
             // its status covers the store in use; a 1.4 on the legacy raft has an idle group
             leaders.keySet().retainAll(GROUPS_OF_1X);
@@ -168,6 +163,20 @@ record NodeReader(
         }
         return new NodeState(
                 address, software, version, problems, members(), leaders, Optional.empty());
+    }
+
+    Node self() throws IOException {
+        return cluster().self().orElseThrow(() -> new IOException("it does not report its state"));
+    }
+
+    /** For each raft group, the HTTP address of its leader; empty without one. */
+    static Map<String, String> leaders(Node self) {
+        Map<String, String> leaders = new TreeMap<>();
+        for (Map.Entry<String, ClusterApi.Group> group : self.groups().entrySet()) {
+            Optional<Member> leader = group.getValue().leader().flatMap(Member::ofRaft);
+            leaders.put(group.getKey(), leader.map(Member::toString).orElse(""));
+        }
+        return leaders;
     }
 
     private NodeState member() throws IOException {

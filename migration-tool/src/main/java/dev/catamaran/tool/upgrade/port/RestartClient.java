@@ -34,6 +34,9 @@ public interface RestartClient extends ClusterReader.RestartReader {
     /** Has a member relay no config call to this server; an empty one ends that. */
     void avoidUpstream(String member, String server) throws IOException;
 
+    /** The leader of each raft group, which a server also tells during its warm-up. */
+    Map<String, String> leaders(String address) throws IOException;
+
     void transferLeader(String address, String group, String successor) throws IOException;
 
     /** The ids of the gRPC connections that clients have to a server. */

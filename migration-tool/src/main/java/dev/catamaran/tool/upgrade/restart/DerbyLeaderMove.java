@@ -4,8 +4,10 @@ import dev.catamaran.tool.derby.DerbySnapshot;
 import dev.catamaran.tool.upgrade.job.Mark;
 import dev.catamaran.tool.upgrade.observer.Observer;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
+import dev.catamaran.tool.upgrade.plan.NodeState;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -61,7 +63,7 @@ final class DerbyLeaderMove {
 
     /** Moves the leader whenever a server has stayed silent for a wait beside the others. */
     void moveIfDue(ClusterState cluster) {
-        Optional<Transfer> transfer = plan(cluster, restart.facts().coming());
+        Optional<Transfer> transfer = plan(cluster);
         if (transfer.isEmpty()) {
             return;
         }
@@ -85,18 +87,35 @@ final class DerbyLeaderMove {
     }
 
     /** A silent server can lead too, since its raft group already runs. */
-    private static Optional<Transfer> plan(ClusterState cluster, ManagedServer server) {
+    private Optional<Transfer> plan(ClusterState cluster) {
+        ManagedServer server = restart.facts().coming();
         List<String> silent = cluster.where(server.runs().negate());
         List<String> answering = cluster.where(server.runs());
-        for (String through : answering) {
-            String leader = cluster.node(through).leaders().getOrDefault(DerbySnapshot.GROUP, "");
-            if (!leader.isEmpty() && !silent.isEmpty()) {
-                return Stream.concat(answering.stream(), silent.stream())
+        // a server that has started alone stays in its warm-up, and answers only its cluster API
+        List<String> reachable =
+                answering.isEmpty() ? cluster.running(server.software()) : answering;
+        for (String through : silent.isEmpty() ? List.<String>of() : reachable) {
+            String leader = leaderAt(cluster.node(through));
+            if (!leader.isEmpty()) {
+                return Stream.concat(reachable.stream(), silent.stream())
                         .filter(node -> !node.equals(leader))
                         .findFirst()
                         .map(successor -> new Transfer(through, successor));
             }
         }
         return Optional.empty();
+    }
+
+    /** Empty if the node knows none, or cannot be asked. */
+    private String leaderAt(NodeState node) {
+        try {
+            Map<String, String> leaders =
+                    node.version().isEmpty()
+                            ? restart.client().leaders(node.address())
+                            : node.leaders();
+            return leaders.getOrDefault(DerbySnapshot.GROUP, "");
+        } catch (IOException askedAgain) {
+            return "";
+        }
     }
 }
