@@ -39,10 +39,10 @@ import org.junit.jupiter.api.Test;
 @Tag("full")
 class GeneratedCallsIT {
     static final List<String> RELEASES =
-            List.of("1.3.2", "1.4.3", "2.0.3", "2.2.3", "2.5.2", "3.1.1", "3.2.2");
+            List.of("1.3.2", "1.4.3", "2.0.3", "2.2.3", "2.5.5", "3.1.1", "3.2.4");
 
     /** A member stands between these releases, and relays configs to the later one. */
-    private static final List<String> AROUND_MEMBER = List.of("1.4.3", "2.5.2");
+    private static final List<String> AROUND_MEMBER = List.of("1.4.3", "2.5.5");
 
     private static final Path INPUTS = Path.of("src/test/resources/calls");
     private static final Path TABLE =

@@ -12,6 +12,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.catamaran.it.report.InSuite;
 import dev.catamaran.it.report.Suite;
 import dev.catamaran.it.server.NacosApi.Reply;
+import dev.catamaran.tool.release.GeneratedDifferences;
+import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.release.ReleaseDifferences;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,6 +28,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -89,6 +93,34 @@ class ReleaseDifferencesIT {
                                                 .toList()))
                 .as("the table; the measured rows are in target/differences.txt")
                 .containsExactlyInAnyOrderElementsOf(rows);
+    }
+
+    /** GeneratedCallsIT covers the routes that the adapter restores or breaks. */
+    @ParameterizedTest
+    @MethodSource("preferredReleases")
+    void aPreferredReleaseAnswersAsTheTableSays(String release) throws IOException {
+        Map<String, String> measured = answers(replies(release));
+        boolean hasAdapter = !ReleaseServers.adapter(release).isEmpty();
+        Predicate<String> dependsOnAdapter =
+                probe ->
+                        hasAdapter
+                                && probe.startsWith("route ")
+                                && (ReleaseDifferences.answer(probe, release).equals(MISSING)
+                                        || new GeneratedDifferences(release, release, true)
+                                                        .route(probe.substring("route ".length()))
+                                                == GeneratedDifferences.Route.REMOVED);
+
+        assertThat(ReleaseDifferences.probes())
+                .filteredOn(dependsOnAdapter.negate())
+                .allSatisfy(
+                        probe ->
+                                assertThat(measured.getOrDefault(probe, MISSING))
+                                        .as(probe)
+                                        .isEqualTo(ReleaseDifferences.answer(probe, release)));
+    }
+
+    static Stream<String> preferredReleases() {
+        return NacosReleases.PREFERRED.stream().map(Object::toString);
     }
 
     /** A call that a release adds breaks no caller, and a member replaces only 1.x. */
