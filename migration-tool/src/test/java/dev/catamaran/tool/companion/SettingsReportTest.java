@@ -532,8 +532,10 @@ class SettingsReportTest {
     @Test
     void onlyNacos33PrefersTheNewNames() throws Exception {
         String both =
-                "nacos.core.auth.plugin.nacos.token.expire.seconds=3600\n"
-                        + "nacos.plugin.auth.nacos.token.expire.seconds=600\n";
+                """
+                nacos.core.auth.plugin.nacos.token.expire.seconds=3600
+                nacos.plugin.auth.nacos.token.expire.seconds=600
+                """;
         for (Map.Entry<String, String> server :
                 Map.of("3.2.4", "3600", "3.3.1", "600").entrySet()) {
             release = server.getKey();
