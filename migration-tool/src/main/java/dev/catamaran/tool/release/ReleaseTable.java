@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.Yaml;
@@ -45,12 +46,22 @@ record ReleaseTable(
             boolean preferred,
             Optional<Seconds> seconds) {
 
+        /** Every question about a release looks through the patches of all minor releases. */
+        private static final Map<String, List<MemberVersion>> PARSED = new ConcurrentHashMap<>();
+
         List<MemberVersion> all() {
-            return Stream.of(patches.split(" ")).map(NacosReleases::version).toList();
+            return PARSED.computeIfAbsent(patches, Minor::parse);
+        }
+
+        private static List<MemberVersion> parse(String patches) {
+            return Stream.of(patches.split(" "))
+                    .map(one -> MemberVersion.parse(one).orElseThrow())
+                    .toList();
         }
 
         MemberVersion newest() {
-            return NacosReleases.version(patches.replaceFirst(".* ", ""));
+            List<MemberVersion> all = all();
+            return all.get(all.size() - 1);
         }
 
         Optional<ReleaseRange> sources(Strategy strategy) {

@@ -356,7 +356,8 @@ public record UpgradeCheck(
         Set<String> unchecked = Edits.of(inventory.stream().toList()).health().keySet();
         String note =
                 "A later start of Nacos %s can mark persistent instances without a health checker"
-                        + " as unhealthy for good: %s. Nacos 3.3 does not.";
+                    + " as unhealthy for good: %s. Register them again after such a start. Nacos"
+                    + " 3.3 does not do this.";
         return releases.stream()
                 .reduce((earlier, later) -> later)
                 .filter(last -> Trait.PROBES_UNCHECKED_INSTANCES.test(last) && !unchecked.isEmpty())
