@@ -52,6 +52,8 @@
     <rocksdb-oldest.version>5.18.4</rocksdb-oldest.version>
     <rocksdb-of-1.4.8.version>6.22.1.1</rocksdb-of-1.4.8.version>
     <rocksdb-of-2.3.0.version>7.7.3</rocksdb-of-2.3.0.version>
+    <!-- that of the latest Nacos, with which the tool reads every raft log -->
+    <rocksdb-latest.version>8.10.2</rocksdb-latest.version>
     <jna.version>5.17.0</jna.version>
     <hessian.version>4.0.66</hessian.version>
     <picocli.version>4.7.7</picocli.version>

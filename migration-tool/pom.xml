@@ -218,6 +218,12 @@
                   <artifactId>rocksdbjni</artifactId>
                   <version>${rocksdb.version}</version>
                 </artifactItem>
+                <artifactItem>
+                  <groupId>org.rocksdb</groupId>
+                  <artifactId>rocksdbjni</artifactId>
+                  <version>${rocksdb-latest.version}</version>
+                  <outputDirectory>${project.build.directory}/lib/rocksdb-latest</outputDirectory>
+                </artifactItem>
               </artifactItems>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
             </configuration>

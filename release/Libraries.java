@@ -57,7 +57,7 @@ final class Libraries {
         StringBuilder list = new StringBuilder();
 
         for (Map.Entry<String, List<Path>> jar : jars(stage).entrySet()) {
-            Library library = known.get(jar.getKey());
+            Library library = known.getOrDefault(jar.getKey(), otherRocksDb(jar.getKey(), known));
             if (library == null) {
                 throw new IOException(
                         jar.getKey()
@@ -113,6 +113,16 @@ final class Libraries {
                             List.of("Apache-2.0")));
         }
         return known;
+    }
+
+    /** The tool reads with a later RocksDB than it depends on. Null for any other jar. */
+    private static Library otherRocksDb(String jar, Map<String, Library> known) {
+        String version = jar.replaceFirst("^rocksdbjni-(.*)\\.jar$", "$1");
+        return known.values().stream()
+                .filter(one -> one.name().equals("rocksdbjni") && !version.equals(jar))
+                .map(one -> new Library(one.group(), one.name(), version, one.url(), one.licences()))
+                .findFirst()
+                .orElse(null);
     }
 
     /** The copies of each jar by its name; the server and the tool share many. */

@@ -276,7 +276,7 @@ final class CarriedSettings {
         if (key.equals("nacos.deployment.type") && !value.equals("merged")) {
             return Optional.of("the next server runs with its console");
         }
-        if (key.equals(DatabaseSettings.FUNCTION_MODE) && !value.isEmpty()) {
+        if (key.equals(DatabaseSettings.FUNCTION_MODE) && DatabaseSettings.omitsModule(value)) {
             return Optional.of("the next servers serve both naming and configuration");
         }
         if (key.equals(HEADER_SIZE)

@@ -198,6 +198,16 @@ final class CompanionSettings {
 
     private void copyDatabase() {
         String platform = database.platform();
+        if (platform.equals("h2")) {
+            found(
+                    "database-platform",
+                    where
+                            + " keeps its configs in H2, which the driver can neither back up nor"
+                            + " convert",
+                    "Move them to a server on Derby or MySQL with catamaran migrate --include"
+                            + " all.");
+            return;
+        }
         if (!platform.equals("mysql") && !platform.equals("derby") && !database.direct()) {
             found(
                     "database-platform",

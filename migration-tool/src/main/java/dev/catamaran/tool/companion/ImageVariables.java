@@ -86,6 +86,7 @@ public final class ImageVariables {
     private final CompanionSettings derived;
     private final MountedSettings mounted;
     private final SettingNames names;
+    private final String release;
     private final boolean nacos3;
     private final boolean ignoresStoredSwitches;
     private final boolean standalone;
@@ -100,6 +101,7 @@ public final class ImageVariables {
             ProcessSettings process, String release, Optional<String> seed, List<String> mounts) {
         this.mounted = new MountedSettings(process, mounts);
         this.seed = seed;
+        this.release = release;
         this.names =
                 MemberVersion.parse(release).map(SettingNames::of).orElse(SettingNames.EARLIEST);
         this.nacos3 = MemberVersion.parse(release).filter(Trait.NACOS_3).isPresent();
@@ -136,7 +138,7 @@ public final class ImageVariables {
         if (standalone) {
             SuccessorSettings.moveRules(settings);
         }
-        SortedMap<String, String> variables = variables(settings, true);
+        SortedMap<String, String> variables = variables(settings, true, false);
         if (standalone) {
             variables.put("NACOS_SERVER_IP", SuccessorSettings.STANDALONE_IP);
         }
@@ -167,7 +169,7 @@ public final class ImageVariables {
                 "server.tomcat.max-connections",
                 "100000",
                 (own, least) -> own.matches("[1-9]\\d{5,}") ? own : least);
-        SortedMap<String, String> variables = alone(settings);
+        SortedMap<String, String> variables = alone(settings, false);
         variables.put("FUNCTION_MODE", "config");
         variables.putAll(Map.of("JVM_XMS", "512m", "JVM_XMX", "1g", "JVM_XMN", "256m"));
         return variables;
@@ -181,12 +183,14 @@ public final class ImageVariables {
         settings.putAll(Nacos3Settings.forTrial(nacos3, DatabaseSettings.of(process).embedded()));
         // on the host's network, the running server holds these ports
         Nacos3Settings.extraPorts(key -> settings.get(key)).forEach(key -> settings.put(key, "0"));
-        if (DatabaseSettings.of(process).embedded()
-                && !CompanionSettings.isPlugin(derived.value(AUTH + "system.type"))) {
-            // its own Derby is empty, and so has no user
+        // its own Derby is empty, and so has no user
+        boolean isOpen =
+                DatabaseSettings.of(process).embedded()
+                        && !CompanionSettings.isPlugin(derived.value(AUTH + "system.type"));
+        if (isOpen) {
             settings.put(NacosProperties.LOGINS, "false");
         }
-        SortedMap<String, String> variables = alone(settings);
+        SortedMap<String, String> variables = alone(settings, isOpen);
         if (TrialHeapFlags.fitsIn(process.command().heapMb())) {
             variables.putAll(
                     Map.of(
@@ -198,10 +202,10 @@ public final class ImageVariables {
         return variables;
     }
 
-    private SortedMap<String, String> alone(SortedMap<String, String> settings) {
+    private SortedMap<String, String> alone(SortedMap<String, String> settings, boolean isOpen) {
         settings.remove("server.address");
         settings.put("nacos.core.member.lookup.type", "file");
-        SortedMap<String, String> variables = variables(settings, false);
+        SortedMap<String, String> variables = variables(settings, false, isOpen);
         variables.put("NACOS_SERVER_IP", LOOPBACK);
         variables.put("NACOS_SERVERS", LOOPBACK + ":" + port());
         variables.put("MEMBER_LIST", "");
@@ -226,7 +230,7 @@ public final class ImageVariables {
 
     /** Only the container that takes the old one's place is sure to have all its mounts. */
     private SortedMap<String, String> variables(
-            SortedMap<String, String> settings, boolean hasAllMounts) {
+            SortedMap<String, String> settings, boolean hasAllMounts, boolean isOpen) {
         SortedMap<String, String> variables = new TreeMap<>(derived.carried().variables());
         settings.put("server.port", port());
         // a mounted file of an earlier release stays in force, and has an empty value that later
@@ -241,6 +245,10 @@ public final class ImageVariables {
         }
         if (nacos3) {
             Nacos3Settings.convert(settings, derived.carried().properties(), seed);
+            Nacos3Settings.keepAgents(settings, process.version(), release);
+            if (isOpen) {
+                Nacos3Settings.openAdminApis(settings);
+            }
             if (old.source(EXPOSED_ROUTES).isEmpty() && !staysSet(EXPOSED_ROUTES)) {
                 // images from 3.0.3 on replace this default of Spring, which probes rely on
                 settings.putIfAbsent(EXPOSED_ROUTES, "health");
@@ -276,7 +284,7 @@ public final class ImageVariables {
         if (standalone) {
             variables.put("MODE", "standalone");
         }
-        if (JvmSettings.hasFunctionMode(process)) {
+        if (JvmSettings.losesFunctionMode(process)) {
             variables.put("FUNCTION_MODE", "all");
         }
         variables.put("SPRING_APPLICATION_JSON", JsonMapper.shared().writeValueAsString(settings));

@@ -55,8 +55,9 @@ record JvmSettings(List<String> memory, List<String> options, SortedMap<String, 
                 flags.stream().filter(MEMORY.asMatchPredicate()).toList(), options, variables);
     }
 
-    static boolean hasFunctionMode(ProcessSettings process) {
-        return process.command().options().containsKey(DatabaseSettings.FUNCTION_MODE);
+    static boolean losesFunctionMode(ProcessSettings process) {
+        return DatabaseSettings.omitsModule(
+                process.command().options().getOrDefault(DatabaseSettings.FUNCTION_MODE, ""));
     }
 
     /**

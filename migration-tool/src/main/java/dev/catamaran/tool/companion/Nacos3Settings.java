@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.catamaran.registry.settings.DerivedIdentity;
 import dev.catamaran.registry.settings.NacosProperties;
+import dev.catamaran.tool.release.Trait;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -105,6 +106,24 @@ public final class Nacos3Settings {
         }
     }
 
+    /** Has the target serve and migrate the agents of an earlier 3.x, which it would hide. */
+    static void keepAgents(Map<String, String> settings, String from, String to) {
+        if (Trait.NACOS_3.test(from)
+                && !Trait.MIGRATES_AI_REGISTRY.test(from)
+                && Trait.MIGRATES_AI_REGISTRY.test(to)) {
+            settings.putIfAbsent("nacos.ai.a2a.compatibility.mode", "AUTO");
+        }
+    }
+
+    /** Whether converted settings ask for a login at the admin API, whatever clients need. */
+    public static boolean protectsAdminApi(Function<String, @Nullable String> settings) {
+        return Boolean.parseBoolean(settings.apply(AUTH + "admin.enabled"));
+    }
+
+    static void openAdminApis(Map<String, String> settings) {
+        APIS.forEach(api -> settings.put(AUTH + api + ".enabled", "false"));
+    }
+
     /**
      * Overrides the port and path of an earlier release, which a mounted file or a variable may
      * still set. The console would take them too, and its failure to bind stops the server's
@@ -167,6 +186,11 @@ public final class Nacos3Settings {
         }
         if (isNacos3) {
             settings.put("nacos.console.port", "0");
+            // the running server holds their ports
+            for (String server :
+                    List.of("ai.mcp.registry", "ai.skill.registry", "ai.ard", "naming.dns")) {
+                settings.put("nacos." + server + ".enabled", "false");
+            }
         }
         if (isNacos3 && !ownStore) {
             settings.put("nacos.config.namespace.compatible.mode", "false");
@@ -184,7 +208,7 @@ public final class Nacos3Settings {
         return Stream.concat(
                         Stream.of(MANAGEMENT_PORT, MAIN_MANAGEMENT_PORT)
                                 .filter(key -> String.valueOf(settings.apply(key)).matches("\\d+")),
-                        Stream.of("nacos.istio.mcp.server.", "nacos.ai.mcp.registry.")
+                        Stream.of("nacos.istio.mcp.server.")
                                 .filter(
                                         prefix ->
                                                 Boolean.parseBoolean(

@@ -4,6 +4,7 @@ import dev.catamaran.registry.settings.JavaCommand;
 import dev.catamaran.registry.settings.ProcessSettings;
 import dev.catamaran.registry.settings.SavedText;
 import dev.catamaran.tool.home.ServerJar;
+import dev.catamaran.tool.release.Trait;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.FileVisitOption;
@@ -36,6 +37,9 @@ public final class Plugins {
 
     /** Serves the HTTP API of 1.x and 2.x on Nacos 3.2. */
     public static final String LEGACY_ADAPTER = "nacos-api-legacy-adapter";
+
+    /** Only some builds of Nacos 3.2.2 and later have this library, which LDAP logins need. */
+    public static final String LDAP_LIBRARY = "spring-ldap-core";
 
     /** The words in which a plugin's name differs between its builds, as in mysql-connector-j. */
     private static final Set<String> FILLERS = Set.of("ext", "j", "java");
@@ -94,6 +98,7 @@ public final class Plugins {
         if (process.isEmpty()) {
             List<String> all = new ArrayList<>(ofDistribution(home));
             all.removeAll(ownAmong(all, home, home.resolve(ServerJar.PATH)));
+            all.removeIf(Plugins::isBundledLdap);
             return all;
         }
         JavaCommand command = process.get().command();
@@ -118,10 +123,18 @@ public final class Plugins {
         Path jar = Files.isRegularFile(started) ? started : home.resolve(ServerJar.PATH);
         found.removeAll(ownAmong(found, home, jar));
         found.addAll(inJar(jar));
+        found.removeIf(Plugins::isBundledLdap);
         return List.copyOf(found);
     }
 
-    /** Those of these files of a home that were built together with a server's jar. */
+    /** A target's plugins include that library, although it is none. */
+    public static boolean isBundledLdap(String entry) {
+        return entry.startsWith("BOOT-INF/lib/" + LDAP_LIBRARY);
+    }
+
+    /**
+     * Those of these files of a home that were built together with a server's jar, or are in it.
+     */
     private static List<String> ownAmong(Collection<String> files, Path home, Path server)
             throws IOException {
         List<String> own = new ArrayList<>();
@@ -131,6 +144,15 @@ public final class Plugins {
         Set<String> release;
         try (ZipFile jar = new ZipFile(server.toFile())) {
             release = nacosVersions(jar);
+            files.stream()
+                    .filter(
+                            file ->
+                                    !file.startsWith("BOOT-INF")
+                                            && jar.getEntry(
+                                                            "BOOT-INF/lib/"
+                                                                    + file.replaceFirst(".*/", ""))
+                                                    != null)
+                    .forEach(own::add);
         }
         for (String file : files) {
             try (ZipFile jar = new ZipFile(home.resolve(file).toFile())) {
@@ -195,7 +217,8 @@ public final class Plugins {
                     try (OutputStream out = Files.newOutputStream(library)) {
                         jar.getInputStream(entry).transferTo(out);
                     }
-                    if (isPlugin(entry.getName(), library, release)) {
+                    if (isBundledLdap(entry.getName())
+                            || isPlugin(entry.getName(), library, release)) {
                         found.add(entry.getName());
                     }
                 }
@@ -288,6 +311,12 @@ public final class Plugins {
             return Setting.unnecessary(plugin, SOURCE, "Nacos 2.x has its own MySQL driver");
         }
         if (later.isEmpty() || !later.stream().allMatch(own -> contains(own, plugin))) {
+            if (!later.isEmpty() && isAdapter(plugin)) {
+                return Setting.unnecessary(
+                        plugin,
+                        SOURCE,
+                        "only callers of the v1 and v2 APIs need it, and the check names those");
+            }
             boolean isSeparate = plugin.endsWith(".jar");
             return Setting.lost(
                     plugin,
@@ -303,6 +332,10 @@ public final class Plugins {
                 : Setting.lost(plugin, SOURCE, "the target loads it, but members do not");
     }
 
+    public static boolean isAdapter(String jar) {
+        return contains(List.of(jar), LEGACY_ADAPTER);
+    }
+
     /** Whether one of these jars is a build of the same plugin. */
     public static boolean contains(Collection<String> jars, String plugin) {
         return jars.stream().map(Plugins::words).anyMatch(words(plugin)::equals);
@@ -310,13 +343,22 @@ public final class Plugins {
 
     /**
      * The jars of a home that must go when a distribution is installed there: its own release's,
-     * and those of which the distribution has a build.
+     * those of which the distribution has a build, and an adapter that does not fit it.
      */
     public static List<String> replacedIn(Path home, Path distribution) throws IOException {
         List<String> later = inFolders(distribution);
         List<String> own = ownAmong(inFolders(home), home, home.resolve(ServerJar.PATH));
+        boolean lacksAdapter =
+                ServerJar.read(distribution.resolve(ServerJar.PATH))
+                        .map(ServerJar::version)
+                        .filter(Trait.LACKS_ADAPTER)
+                        .isPresent();
         return inFolders(home).stream()
-                .filter(jar -> contains(later, jar) || own.contains(jar))
+                .filter(
+                        jar ->
+                                contains(later, jar)
+                                        || own.contains(jar)
+                                        || (lacksAdapter && isAdapter(jar)))
                 .toList();
     }
 

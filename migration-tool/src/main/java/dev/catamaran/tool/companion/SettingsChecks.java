@@ -2,10 +2,12 @@ package dev.catamaran.tool.companion;
 
 import dev.catamaran.registry.settings.NacosProperties;
 import dev.catamaran.registry.settings.ProcessSettings;
+import dev.catamaran.tool.live.ServerAddress;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.model.Refusal;
 import dev.catamaran.tool.schema.DatabaseSettings;
 import dev.catamaran.tool.schema.SchemaException;
+import dev.catamaran.tool.security.SecurityProbe;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
 /**
@@ -84,7 +87,8 @@ final class SettingsChecks {
     }
 
     /** What makes the reading of a process incomplete or stale. */
-    static List<Finding> ofProcess(ProcessSettings process, boolean logins) {
+    static List<Finding> ofProcess(
+            ProcessSettings process, boolean logins, Optional<Member> address) {
         NacosProperties settings = process.properties();
         List<Finding> findings = new ArrayList<>();
 
@@ -106,34 +110,61 @@ final class SettingsChecks {
         for (ProcessSettings.SettingsFile file : process.files()) {
             if (logins
                     && file.changed()
-                    && holdsCredentials(DatabaseSettings.of(process), file.name())) {
+                    && mayHoldOtherCredentials(
+                            DatabaseSettings.of(process), file.name(), address)) {
                 findings.add(
                         new Finding(
                                 "changed-settings",
                                 file.name()
-                                        + " was changed after the server started, which may still"
-                                        + " use its earlier token secret and identity",
-                                "If those two were not changed, give the file a time before the"
-                                        + " start with touch -d. Otherwise put the old values back"
-                                        + " first, or restart the server."));
+                                        + " was changed after the server started, which does not"
+                                        + " confirm the token secret or the identity in it",
+                                "Put back the values that the server uses, or restart the"
+                                        + " server."));
             }
         }
         return findings;
     }
 
-    /** Whether a secret or an identity that the running server relies on comes from this file. */
-    private static boolean holdsCredentials(DatabaseSettings server, String file) {
+    /**
+     * Whether the running server relies on a secret or an identity from this file, and does not
+     * take the value that the file has now.
+     */
+    private static boolean mayHoldOtherCredentials(
+            DatabaseSettings server, String file, Optional<Member> address) {
         NacosProperties settings = server.properties();
         String agent = AUTH + "enable.userAgentAuthWhite";
         boolean trustsAgent = settings.get(agent).isEmpty() || settings.isOn(agent);
         boolean stock =
                 settings.get(CompanionSettings.OLD_SECRET).orElse("").startsWith(STOCK_SECRET);
         Optional<String> source = Optional.of(file);
-        return (!stock
+        CompanionSettings written = new CompanionSettings(server, file);
+        String path = written.value(CompanionSettings.CONTEXT_PATH).replaceFirst("/$", "");
+        BiPredicate<String, String> takes =
+                (header, value) ->
+                        !header.isEmpty()
+                                && address.filter(
+                                                node ->
+                                                        SecurityProbe.takes(
+                                                                new ServerAddress(
+                                                                        "http://" + node, path),
+                                                                server.release(),
+                                                                header,
+                                                                value))
+                                        .isPresent();
+        boolean holdsSecret =
+                !stock
                         && server.reads(CompanionSettings.OLD_SECRET)
-                        && settings.source(CompanionSettings.OLD_SECRET).equals(source))
-                || (!trustsAgent
-                        && settings.source(CompanionSettings.IDENTITY_VALUE).equals(source));
+                        && settings.source(CompanionSettings.OLD_SECRET).equals(source);
+        boolean holdsIdentity =
+                !trustsAgent && settings.source(CompanionSettings.IDENTITY_VALUE).equals(source);
+        return (holdsSecret
+                        && (written.tokenKey().length == 0
+                                || !takes.test(
+                                        "Authorization", SecurityProbe.bearer(written.tokenKey()))))
+                || (holdsIdentity
+                        && !takes.test(
+                                written.value(CompanionSettings.IDENTITY_KEY),
+                                written.value(CompanionSettings.IDENTITY_VALUE)));
     }
 
     /**

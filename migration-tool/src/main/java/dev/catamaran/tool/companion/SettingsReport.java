@@ -103,7 +103,7 @@ public record SettingsReport(
             findings.addAll(SettingsChecks.ofMember(properties, address, read.direct()));
             if (read.process().isPresent()) {
                 ProcessSettings process = read.process().get();
-                findings.addAll(SettingsChecks.ofProcess(process, logins));
+                findings.addAll(SettingsChecks.ofProcess(process, logins, address));
                 LdapCompatibility.ldap(process)
                         .ifPresent(
                                 lost -> {

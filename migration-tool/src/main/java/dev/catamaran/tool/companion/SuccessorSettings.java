@@ -127,6 +127,8 @@ public final class SuccessorSettings {
         Map<String, String> overrides = Map.of();
         if (Trait.NACOS_3.test(nacos.version())) {
             HomeExtras.hideSecrets(folder);
+            Nacos3Settings.keepAgents(
+                    settings, member.database().release(), nacos.version().text());
             String saved = environment.getOrDefault(ProcessSettings.VARIABLE, "");
             Nacos3Settings.convert(
                     settings,
@@ -163,7 +165,7 @@ public final class SuccessorSettings {
         Optional<ProcessSettings> process = member.database().process();
         JvmSettings jvm =
                 JvmSettings.of(process, derived.carried(), JvmSettings.installedLocales());
-        if (process.filter(JvmSettings::hasFunctionMode).isPresent()) {
+        if (process.filter(JvmSettings::losesFunctionMode).isPresent()) {
             // a unit passes -f to the next start script too, and only this variable beats that
             jvm.variables().put("_JAVA_OPTIONS", "-D" + DatabaseSettings.FUNCTION_MODE + "=");
         }

@@ -139,6 +139,11 @@ public final class ConfigServer implements ConfigSource {
                                             ? ", and hides the fields use, effect and schema"
                                             : ""));
         }
+        if (client.isV3() && parts.contains(Part.CONFIGS)) {
+            spots.add(
+                    "of the AI registry, only the files that Nacos keeps as configs are read;"
+                            + " catamaran schema dump also has the resources");
+        }
         return spots;
     }
 

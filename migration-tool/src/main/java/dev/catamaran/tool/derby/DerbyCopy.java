@@ -33,6 +33,8 @@ final class DerbyCopy implements Closeable {
     /** The user of Nacos, whose name is also that of its schema. */
     private static final String USER = "nacos";
 
+    private static final String CLEAN_SHUTDOWN = "08006";
+
     static final String SNAPSHOT_FOLDER = "derby_data/derby-data/";
 
     /** Each server of a cluster writes to these tables directly, without raft. */
@@ -229,7 +231,7 @@ final class DerbyCopy implements Closeable {
                     .close();
         } catch (SQLException e) {
             // Derby reports even a clean shutdown as an exception
-            if (!DerbyColumns.CLEAN_SHUTDOWN.equals(e.getSQLState())) {
+            if (!CLEAN_SHUTDOWN.equals(e.getSQLState())) {
                 throw e;
             }
         }

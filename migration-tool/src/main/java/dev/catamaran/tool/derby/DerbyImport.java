@@ -145,8 +145,13 @@ public final class DerbyImport {
             findings.add(
                     Finding.warns(
                             "table-left-behind",
-                            "the %d rows of %s are not copied: Nacos has no such table in MySQL"
-                                    .formatted(rows, table.name()),
+                            "the %d rows of %s are not copied: %s"
+                                    .formatted(
+                                            rows,
+                                            table.name(),
+                                            NacosTables.isAiTable(table.name())
+                                                    ? "the import leaves out the AI registry"
+                                                    : "Nacos has no such table in MySQL"),
                             source.home().toString(),
                             "They stay in the home."));
         }

@@ -4,6 +4,7 @@ import dev.catamaran.registry.v2.SnapshotArchive;
 import dev.catamaran.tool.jraftdisk.GroupFolder;
 import dev.catamaran.tool.jraftdisk.RocksLibraries;
 import dev.catamaran.tool.jraftdisk.StoreReader;
+import dev.catamaran.tool.schema.ConfigConversion;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,14 +28,6 @@ public final class DerbySnapshot {
 
     public static final String GROUP = "nacos_config";
 
-    /** The release that starts on the snapshot. */
-    public enum Reader {
-        LATER,
-        /** An earlier one that has the same tables. */
-        EARLIER,
-        BEFORE_2_5
-    }
-
     private DerbySnapshot() {}
 
     /**
@@ -44,7 +37,8 @@ public final class DerbySnapshot {
      *     server's database, which supplies the tables and the first user
      * @param zone the server's time zone
      */
-    public static byte[] fold(GroupFolder group, Path copy, ZoneId zone, Reader next)
+    public static byte[] fold(
+            GroupFolder group, Path copy, ZoneId zone, ConfigConversion conversion)
             throws IOException {
         long newest = group.newestSnapshot();
         Path archive = group.snapshot(newest).resolve(SnapshotArchive.CONFIG.fileName());
@@ -67,15 +61,8 @@ public final class DerbySnapshot {
                         "the raft log in %s cannot be replayed to its end. Nacos takes a snapshot every 30 minutes, so try again after the next one"
                                 .formatted(group.path()));
             }
-            if (next == Reader.LATER) {
-                DerbyBetas.toGrayTable(derby.connection());
-            } else if (next == Reader.BEFORE_2_5) {
-                DerbyBetas.fromGrayTable(derby.connection());
-            }
+            DerbyConversion.convert(derby.connection(), conversion);
             derby.shutDown();
-            if (next == Reader.LATER) {
-                DerbyColumns.add(copy);
-            }
             return zip(copy);
         } catch (SQLException e) {
             throw new IOException(

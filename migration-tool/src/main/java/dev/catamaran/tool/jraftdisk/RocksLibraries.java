@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Enumeration;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
@@ -20,9 +21,10 @@ import java.util.zip.ZipFile;
  * tables of a later RocksDB takes its log for empty (spec: jraft-disk 0 and 6).
  *
  * @param bundled the one that comes with this tool
+ * @param latest the one that comes with it for reading, which is that of the latest Nacos
  * @param repository a local Maven repository; it need not exist
  */
-public record RocksLibraries(RocksLibrary bundled, Path repository) {
+public record RocksLibraries(RocksLibrary bundled, RocksLibrary latest, Path repository) {
 
     private static final Path GROUP = Path.of("org", "rocksdb", "rocksdbjni");
     private static final String IN_SERVER = "BOOT-INF/lib/";
@@ -41,6 +43,7 @@ public record RocksLibraries(RocksLibrary bundled, Path repository) {
         String repository = System.getProperty("maven.repo.local", "");
         return new RocksLibraries(
                 inFolder(installation().resolve("lib"), "bundled"),
+                inFolder(installation().resolve("lib/rocksdb-latest"), "bundled"),
                 repository.isEmpty()
                         ? Path.of(System.getProperty("user.home", ""), ".m2", "repository")
                         : Path.of(repository));
@@ -123,8 +126,7 @@ public record RocksLibraries(RocksLibrary bundled, Path repository) {
      * @param server library of a server, if one was named
      */
     public RocksLibrary toRead(Optional<RocksLibrary> server) {
-        return server.filter(named -> named.version().isLaterThan(bundled.version()))
-                .orElse(bundled);
+        return server.filter(named -> named.version().isLaterThan(latest.version())).orElse(latest);
     }
 
     /** What {@link #toWrite} answers. */
@@ -171,8 +173,10 @@ public record RocksLibraries(RocksLibrary bundled, Path repository) {
                     "the home does not say which RocksDB wrote it",
                     "Name the server that will run on it: --server-jar .../nacos-server.jar");
         }
-        if (bundled.version().sameLine(written.get())) {
-            return new Choice.Fits(bundled);
+        for (RocksLibrary own : List.of(bundled, latest)) {
+            if (own.version().sameLine(written.get())) {
+                return new Choice.Fits(own);
+            }
         }
         return inRepository(written.get())
                 .<Choice>map(Choice.Fits::new)

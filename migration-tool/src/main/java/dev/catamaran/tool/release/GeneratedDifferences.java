@@ -131,7 +131,8 @@ public record GeneratedDifferences(String from, String to, boolean hasAdapter) {
                         .map(one -> one.filter(h -> h.contains("?") || !needsSelector).isPresent())
                         .toList();
         if (!served.contains(true)) {
-            return Route.REMOVED;
+            // a release that was not measured may have added it
+            return isLaterThanMeasured() && route.contains(" /v3/") ? Route.UNKNOWN : Route.REMOVED;
         }
         return served.contains(false) || isLaterThanMeasured() ? Route.UNKNOWN : Route.SERVED;
     }

@@ -97,8 +97,14 @@ public enum Trait implements Predicate<MemberVersion> {
     MERGES_PUBLIC_NAMESPACE,
     /** Whether it copies the configs of the default namespace to their new ID. */
     MIGRATES_DEFAULT_NAMESPACE,
-    /** Whether it hides the A2A agents of earlier releases, unless a setting says otherwise. */
-    HIDES_EARLIER_AGENTS,
+    /** Whether it moves agents and MCP servers from configs to tables, in the background. */
+    MIGRATES_AI_REGISTRY,
+
+    /** Whether no build of the legacy adapter fits it. */
+    LACKS_ADAPTER,
+
+    /** Whether its RocksDB is later than the one with which Catamaran writes raft logs. */
+    WRITES_LATER_RAFT_LOGS,
     /** Whether it loads one settings file before Spring does, which makes that the strongest. */
     PRELOADS_SETTINGS,
     /** Whether it does not know {@code spring.sql.init.platform}. */

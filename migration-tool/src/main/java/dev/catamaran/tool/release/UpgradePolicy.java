@@ -245,7 +245,7 @@ public final class UpgradePolicy {
     private static boolean isSupported(Strategy strategy, MemberVersion target) {
         return ReleaseTable.CURRENT
                 .minorOf(target)
-                .filter(minor -> !minor.untested().equals(Optional.of(strategy.key())))
+                .filter(minor -> !minor.untested().orElse("").contains(strategy.key()))
                 .flatMap(ReleaseTable.Minor::supported)
                 .filter(first -> NacosReleases.version(first).compareTo(target) <= 0)
                 .isPresent();

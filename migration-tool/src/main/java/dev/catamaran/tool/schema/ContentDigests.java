@@ -2,12 +2,8 @@ package dev.catamaran.tool.schema;
 
 import dev.catamaran.tool.model.config.ContentKey;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -21,13 +17,13 @@ public final class ContentDigests {
      */
     public static Set<String> of(NacosDatabase database) throws SchemaException {
         Set<String> digests = new TreeSet<>();
-        try (Connection connection = database.connect();
-                Statement statement = connection.createStatement()) {
+        try (Connection connection = database.connect()) {
+            Statements sql = new Statements(connection);
             // the column is stale after an import by SQL, and the computed MD5 is wrong in a
             // misdeclared character set
             for (List<String> row :
                     rows(
-                            statement,
+                            sql,
                             "tenant_id, group_id, data_id, md5, MD5(CONVERT(content USING"
                                     + " utf8mb4))",
                             "config_info")) {
@@ -40,20 +36,20 @@ public final class ContentDigests {
                                                         ContentKey.comparableMd5(
                                                                 key.config().orElseThrow(), md5))));
             }
-            add(digests, ContentKey.Type.NAMESPACE, rows(statement, "tenant_id", "tenant_info"));
+            add(digests, ContentKey.Type.NAMESPACE, rows(sql, "tenant_id", "tenant_info"));
             for (String table : List.of("config_info_beta", "config_info_gray")) {
                 add(
                         digests,
                         ContentKey.Type.BETA,
-                        rows(statement, "tenant_id, group_id, data_id", table));
+                        rows(sql, "tenant_id, group_id, data_id", table));
             }
             digests.add(ContentKey.BETAS_LISTED);
-            add(digests, ContentKey.Type.USER, rows(statement, "username", "users"));
-            add(digests, ContentKey.Type.ROLE, rows(statement, "`role`, username", "roles"));
+            add(digests, ContentKey.Type.USER, rows(sql, "username", "users"));
+            add(digests, ContentKey.Type.ROLE, rows(sql, "`role`, username", "roles"));
             add(
                     digests,
                     ContentKey.Type.PERMISSION,
-                    rows(statement, "`role`, `resource`, `action`", "permissions"));
+                    rows(sql, "`role`, `resource`, `action`", "permissions"));
         } catch (SQLException e) {
             throw database.failure(e);
         }
@@ -64,23 +60,10 @@ public final class ContentDigests {
         rows.forEach(row -> digests.add(ContentKey.of(type, row).digest("")));
     }
 
-    private static List<List<String>> rows(Statement statement, String columns, String table)
+    private static List<List<String>> rows(Statements sql, String columns, String table)
             throws SQLException {
-        List<List<String>> rows = new ArrayList<>();
-        try (ResultSet result = statement.executeQuery("SELECT " + columns + " FROM " + table)) {
-            while (result.next()) {
-                List<String> row = new ArrayList<>();
-                for (int column = 1; column <= result.getMetaData().getColumnCount(); column++) {
-                    row.add(Objects.requireNonNullElse(result.getString(column), ""));
-                }
-                rows.add(row);
-            }
-        } catch (SQLException e) {
-            boolean noSuchTable = "42S02".equals(e.getSQLState());
-            if (!noSuchTable) {
-                throw e;
-            }
-        }
-        return rows;
+        return sql.columns(table).isEmpty()
+                ? List.of()
+                : sql.rows("SELECT " + columns + " FROM " + table);
     }
 }

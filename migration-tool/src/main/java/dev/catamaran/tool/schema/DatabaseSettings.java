@@ -246,6 +246,16 @@ public record DatabaseSettings(
         return platform().equals("derby") || url(0).isEmpty();
     }
 
+    /** Whether a function mode leaves out naming or configs. The next servers keep any other. */
+    public static boolean omitsModule(String functionMode) {
+        return functionMode.equals("config") || functionMode.equals("naming");
+    }
+
+    /** The release of the server's process; empty if none was read. */
+    public String release() {
+        return process.map(ProcessSettings::version).orElse("");
+    }
+
     /** The class of the JDBC driver; empty for MySQL's, which is the default. */
     public Optional<String> driverClass() {
         return properties.get("db.pool.config.driverClassName", "db.pool.config.driver-class-name");

@@ -35,19 +35,6 @@ public final class DefaultNamespaceSync {
                 AND h.op_type = 'D' AND h.gmt_modified >= p.gmt_modified AND %4$s)
             """;
 
-    private static final String DELETE_IN_DERBY =
-            """
-            DELETE FROM config_info p WHERE p.tenant_id = 'public' AND (
-              EXISTS (SELECT 1 FROM config_info e WHERE %1$s AND e.md5 <> p.md5
-                AND COALESCE(e.src_user, '') <> %2$s AND (p.src_user = %2$s OR p.gmt_modified < e.gmt_modified))
-              OR p.src_user = %2$s AND NOT EXISTS (SELECT 1 FROM config_info e WHERE %1$s)
-                AND EXISTS (SELECT 1 FROM his_config_info e WHERE %1$s AND e.op_type = 'D'))
-            """
-                    .formatted(
-                            "e.tenant_id = '' AND e.data_id = p.data_id AND e.group_id ="
-                                    + " p.group_id",
-                            COPY);
-
     /** A config that is stored under both tenants. */
     public record Pair(String name, boolean differs, LastModified inEmpty, LastModified inPublic) {}
 
@@ -115,16 +102,6 @@ public final class DefaultNamespaceSync {
                                     "h.gray_name = p.gray_name"));
         } catch (SQLException e) {
             throw database.failure(e);
-        }
-    }
-
-    /**
-     * The same for Derby. There Nacos 3 fails to update a stale copy at its start, but makes a
-     * deleted one anew.
-     */
-    public static void syncDerby(Statement statement) throws SQLException {
-        if (hasCopies(statement)) {
-            statement.executeUpdate(DELETE_IN_DERBY);
         }
     }
 

@@ -30,6 +30,13 @@ public final class NacosTables {
 
     static final String CONFIGS = "config_info";
 
+    /** The tables of the AI registry, from Nacos 3.2 on. Only a release's own file defines them. */
+    private static final String AI_TABLES = "ai_resource(_\\w+)?|pipeline_execution";
+
+    public static boolean isAiTable(String name) {
+        return name.matches(AI_TABLES);
+    }
+
     /** What a server cannot do without a table. */
     enum Use {
         START,

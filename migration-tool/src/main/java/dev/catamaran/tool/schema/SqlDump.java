@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -89,8 +90,9 @@ public record SqlDump(Map<String, Long> rows, List<Finding> warnings) {
             SqlDump dump;
             try (Connection connection = database.connect();
                     Writer out = Files.newBufferedWriter(temporary)) {
-                requireRoom(connection, temporary, reserveMb);
-                dump = write(database, connection, out);
+                Schema schema = SchemaReport.requireNacos(database, SchemaReader.read(connection));
+                requireRoom(connection, tablesOf(schema), temporary, reserveMb);
+                dump = write(database, schema, connection, out);
             } catch (SQLException e) {
                 throw database.failure(e);
             }
@@ -103,11 +105,18 @@ public record SqlDump(Map<String, Long> rows, List<Finding> warnings) {
         }
     }
 
+    private static List<String> tablesOf(Schema schema) {
+        return Stream.concat(
+                        NacosTables.names().stream(),
+                        schema.tables().keySet().stream().filter(NacosTables::isAiTable).sorted())
+                .toList();
+    }
+
     /** The size is MySQL's estimate, which is rather too high for InnoDB's partly filled pages. */
-    private static void requireRoom(Connection connection, Path file, long reserveMb)
+    private static void requireRoom(
+            Connection connection, List<String> names, Path file, long reserveMb)
             throws SQLException, IOException {
-        String tables =
-                NacosTables.names().stream().map(SchemaReader::literal).collect(joining(", "));
+        String tables = names.stream().map(SchemaReader::literal).collect(joining(", "));
         try (Statement statement = connection.createStatement();
                 ResultSet size =
                         statement.executeQuery(
@@ -129,9 +138,9 @@ public record SqlDump(Map<String, Long> rows, List<Finding> warnings) {
         }
     }
 
-    private static SqlDump write(NacosDatabase database, Connection connection, Writer out)
+    private static SqlDump write(
+            NacosDatabase database, Schema schema, Connection connection, Writer out)
             throws SQLException, IOException {
-        Schema schema = SchemaReport.requireNacos(database, SchemaReader.read(connection));
         Map<String, Long> rows = new LinkedHashMap<>();
         List<Finding> warnings = new ArrayList<>();
         try (Statement statement = connection.createStatement()) {
@@ -141,7 +150,7 @@ public record SqlDump(Map<String, Long> rows, List<Finding> warnings) {
             statement.setFetchSize(FETCH_SIZE);
             out.write(HEADER + "-- Restore into an empty database: mysql DATABASE < FILE\n");
             out.write(SESSION + ";\n");
-            for (String name : NacosTables.names()) {
+            for (String name : tablesOf(schema)) {
                 Schema.Table table = schema.tables().get(name);
                 if (table == null) {
                     continue;

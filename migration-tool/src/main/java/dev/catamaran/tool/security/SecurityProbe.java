@@ -72,6 +72,27 @@ public final class SecurityProbe {
         }
     }
 
+    /** Whether a server that demands a login takes a call with this header. */
+    public static boolean takes(
+            ServerAddress address, String release, String header, String value) {
+        ServerKind kind =
+                Trait.NACOS_3.test(release) ? ServerKind.ANY_WITH_V3 : ServerKind.ANY_WITH_V1;
+        try (LiveServer anonymous = new LiveServer(address, Credentials.NONE, PATIENCE)) {
+            return new SecurityProbe(anonymous)
+                    .admits(
+                            new ServedConfig("CATAMARAN_UPGRADE", "absent", kind)
+                                    .reading()
+                                    .header(header, value));
+        } catch (IOException unknown) {
+            return false;
+        }
+    }
+
+    /** The header Authorization of the user nacos, signed with this key. */
+    public static String bearer(byte[] key) {
+        return "Bearer " + sign(STOCK_USER, key);
+    }
+
     private SecurityState read(String token) throws IOException {
         ServerApi.State state = new ServerApi(anonymous::probe).state();
         ServerKind kind =

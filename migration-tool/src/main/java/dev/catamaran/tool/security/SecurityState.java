@@ -88,7 +88,9 @@ public record SecurityState(
         if (!closed.isEmpty()) {
             lines.add("Security:  closed: %s.".formatted(String.join("; ", closed)));
         }
+        Set<String> earlier = before.map(SecurityState::holes).orElse(open).keySet();
         open.keySet().stream()
+                .filter(earlier::contains)
                 .collect(
                         Collectors.groupingBy(
                                 title -> open.getOrDefault(title, ""),
@@ -99,6 +101,14 @@ public record SecurityState(
                                 lines.add(
                                         "Security:  still open: %s. To close: %s."
                                                 .formatted(titles, remedy)));
+        open.forEach(
+                (title, remedy) -> {
+                    if (!earlier.contains(title)) {
+                        lines.add(
+                                "Security:  opened by this job: %s. To close: %s."
+                                        .formatted(title, remedy));
+                    }
+                });
         if (open.isEmpty()) {
             lines.add("Security:  none of the holes that Catamaran knows is open.");
         }

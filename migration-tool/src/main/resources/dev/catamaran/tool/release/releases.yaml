@@ -58,9 +58,12 @@ releases:
     untested: offline
     tested: 3.2.4
     preferred: true
-  # It does not migrate the configs of the default namespace.
+  # It does not migrate the configs of the default namespace. With an outage, the driver does.
   - patches: 3.3.0 3.3.1 3.3.2
-    from: {rolling: 3.0.0, single: 3.0.0, offline: 3.0.0}
+    from: {rolling: 3.0.0, single: 1.3.0, offline: 1.3.0}
+    supported: 3.3.2
+    untested: rolling offline
+    tested: 3.3.2
 
 # The releases that have each trait, by the source of their tags. The enum Trait explains them.
 traits:
@@ -88,6 +91,8 @@ traits:
   authenticates-raft: 3.2.4
   forwards-only-v1-writes: 3.0.0 until 3.2.0
   lacks-v1-api: 3.2.0
+  lacks-adapter: 3.3.0
+  writes-later-raft-logs: 3.3.0
 
   needs-full-heartbeats: 1.0.0 until 1.2.0
   ignores-post-forms: 1.4.0 until 2.0.0
@@ -108,7 +113,7 @@ traits:
   has-only-gray-table: 2.5.1
   merges-public-namespace: 2.5.1
   migrates-default-namespace: 3.0.0 until 3.3.0
-  hides-earlier-agents: 3.3.0
+  migrates-ai-registry: 3.3.0
 
   preloads-settings: 1.4.1
   reads-only-old-platform-key: 0.0.0 until 2.2.0
@@ -127,6 +132,8 @@ traits:
 # From each release on, the name that wins over an earlier one. A name that ends in a dot is a
 # prefix. Only names that the jar or the official image gives a default need an entry.
 renamed-settings:
+  3.2.2:
+    nacos.ai.mcp.registry.port: nacos.ai.registry.port
   3.3.0:
     spring.sql.init.platform: nacos.plugin.datasource-dialect.type
     db.: nacos.plugin.datasource.db.
@@ -140,7 +147,8 @@ rocksdb:
   "5.18": 1.3.0 until 1.4.4, 2.0.0 until 2.2.1
   "6.22": 1.4.4 until 2.0.0
   "7.7": 2.2.1 until 2.3.1
-  "8.8": 2.3.1
+  "8.8": 2.3.1 until 3.3.0
+  "8.10": 3.3.0
 
 # Releases that catamaran plan needs for the strategies by hand.
 waypoints:

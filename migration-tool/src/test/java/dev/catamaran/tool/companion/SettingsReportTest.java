@@ -526,7 +526,7 @@ class SettingsReportTest {
                     assertThat(onHost.get(key)).as(key).contains(value);
                     assertThat(inImage.get(key)).as(key).contains(value);
                 });
-        assertThat(SettingsChecks.ofProcess(process, false)).isEmpty();
+        assertThat(SettingsChecks.ofProcess(process, false, Optional.empty())).isEmpty();
     }
 
     @Test

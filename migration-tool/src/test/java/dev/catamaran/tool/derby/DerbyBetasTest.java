@@ -2,6 +2,7 @@ package dev.catamaran.tool.derby;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.catamaran.tool.schema.ConfigConversion;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -45,13 +46,13 @@ class DerbyBetasTest {
                         + " 'b')",
                 "INSERT INTO config_info_tag (tag_id, content) VALUES ('say \"x\"', 't')");
         try (Connection derby = DerbyHomes.open(home)) {
-            DerbyBetas.toGrayTable(derby);
+            DerbyBetas.addGrayTable(derby);
 
             assertThat(select(derby, "SELECT gray_name, content FROM config_info_gray"))
                     .containsExactlyInAnyOrder("beta b", "tag_say \"x\" t");
             assertThat(select(derby, "SELECT beta_ips, content FROM config_info_beta")).isEmpty();
 
-            DerbyBetas.fromGrayTable(derby);
+            DerbyConversion.convert(derby, ConfigConversion.back("1.4.8", "2.5.5"));
 
             assertThat(select(derby, "SELECT beta_ips, content FROM config_info_beta"))
                     .containsExactly("127.0.0.1,127.0.0.2 b");

@@ -68,7 +68,7 @@ final class Rocks {
 
     /** Libraries as an installation without a local repository has them. */
     static RocksLibraries bundledOnly() {
-        return new RocksLibraries(library(V8), Path.of("no-such-repository"));
+        return new RocksLibraries(library(V8), library(V8), Path.of("no-such-repository"));
     }
 
     static Optional<RocksLibrary> server(String version) {

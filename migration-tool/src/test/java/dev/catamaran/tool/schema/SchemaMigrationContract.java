@@ -550,6 +550,49 @@ abstract class SchemaMigrationContract {
     }
 
     @Test
+    void theDefaultNamespaceIsConvertedAndBack() throws Exception {
+        TestDatabase database = TestDatabase.create(server, ReleasedSchemas.of("2.3.2"));
+        apply(database.nacos(), SILENT);
+        try (Connection connection = database.nacos().connect()) {
+            connection.setAutoCommit(false);
+            for (int seed = 0; seed < 5; seed++) {
+                new ConversionSimulation(connection, seed).run();
+                connection.rollback();
+            }
+        }
+    }
+
+    @Test
+    void betasAndTagsOfAnEarlierReleaseFollowNacos33AndBack() throws Exception {
+        TestDatabase database = TestDatabase.create(server, ReleasedSchemas.of("2.3.2"));
+        apply(database.nacos(), SILENT);
+        database.execute(
+                """
+                INSERT INTO config_info_beta (data_id, group_id, content, beta_ips) VALUES ('kept', 'G', 'b', '127.0.0.9'), ('stopped', 'G', 'b', '127.0.0.9');
+                INSERT INTO config_info_tag (data_id, group_id, content, tag_id) VALUES ('kept', 'G', 't', 'red')
+                """);
+
+        ConfigConversion.upgrade("2.3.2", "3.3.2").applyTo(database.nacos());
+        assertThat(
+                        database.query(
+                                "SELECT CONCAT(data_id, ' ', gray_name) FROM config_info_gray WHERE"
+                                        + " tenant_id = 'public'"))
+                .contains("kept beta", "stopped beta", "kept tag_red");
+        database.execute(
+                "DELETE FROM config_info_gray WHERE data_id = 'stopped' AND tenant_id = 'public'");
+        ConfigConversion.back("2.3.2", "3.3.2").applyTo(database.nacos());
+
+        assertThat(
+                        database.query(
+                                "SELECT CONCAT(data_id, ' ', beta_ips) FROM config_info_beta WHERE"
+                                        + " tenant_id = ''"))
+                .contains("kept 127.0.0.9")
+                .doesNotContain("stopped 127.0.0.9");
+        assertThat(database.query("SELECT tag_id FROM config_info_tag WHERE tenant_id = ''"))
+                .contains("red");
+    }
+
+    @Test
     void copiesOfNacos3FollowWhat2xHasDoneSinceAndNothingElseChanges() throws Exception {
         TestDatabase database = TestDatabase.create(server, ReleasedSchemas.of("2.3.2"));
         apply(database.nacos(), SILENT);

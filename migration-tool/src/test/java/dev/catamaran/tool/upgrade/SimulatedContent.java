@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade;
 
+import dev.catamaran.tool.live.nacos.AiMigration;
 import dev.catamaran.tool.live.nacos.ConfigClient;
 import dev.catamaran.tool.model.config.ConfigKey;
 import dev.catamaran.tool.model.config.ContentKey;
@@ -111,6 +112,11 @@ final class SimulatedContent implements ContentClient {
     public List<StoredConfig> unserved(String address, List<StoredConfig> configs)
             throws IOException {
         return withoutFiles.contains(cluster.reach(address).address) ? configs : List.of();
+    }
+
+    @Override
+    public boolean hasEnded(String address, AiMigration migration) {
+        return true;
     }
 
     @Override

@@ -1,8 +1,11 @@
 package dev.catamaran.tool.upgrade;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.catamaran.judgement.Phase;
 import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.tool.release.Strategy;
+import dev.catamaran.tool.release.Trait;
 import dev.catamaran.tool.upgrade.Scenario.Option;
 import dev.catamaran.tool.upgrade.Setup.Data;
 import dev.catamaran.tool.upgrade.Setup.Server;
@@ -314,6 +317,19 @@ public final class SimulatedProcesses {
     /** Records that {@code catamaran schema apply} has run. */
     public void schemaApplied() {
         cluster.schemaApplied = true;
+    }
+
+    /** Runs {@code catamaran schema convert}, which changes the tenant only in an outage. */
+    public void configsConverted(List<String> arguments) {
+        List<String> releases =
+                arguments.stream()
+                        .filter(one -> one.matches("--(from|to)=.*"))
+                        .map(one -> one.replaceFirst(".*=", ""))
+                        .toList();
+        assertThat(releases).hasSize(2).doesNotContain("");
+        if (!releases.stream().allMatch(Trait.NACOS_3::test)) {
+            assertThat(running).as("the servers during %s", arguments).isEmpty();
+        }
     }
 
     boolean runs(String address) {

@@ -466,7 +466,8 @@ class SwapTest {
     @Test
     void anotherDatabaseNeedsItsColumnsAndABackupAndIsNeverAltered() {
         Simulation simulation = cluster(1, "2.2.3", "2.5.2");
-        simulation.cluster.extensions = new Extensions(Optional.of("kingbase"), false, List.of());
+        simulation.cluster.extensions =
+                new Extensions(Optional.of("kingbase"), false, List.of(), false);
         simulation.cluster.columns = DatabaseColumns.neededBy(NacosReleases.version("2.2.3"), "");
         assertThat(simulation.upgrade().message())
                 .contains(

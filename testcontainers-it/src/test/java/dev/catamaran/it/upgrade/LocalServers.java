@@ -114,6 +114,9 @@ record LocalServers(
     public void applySchema(Request request, List<String> options) {}
 
     @Override
+    public void convertConfigs(Request request, List<String> options) {}
+
+    @Override
     public Cleanup cleanup() {
         throw new UnsupportedOperationException("the cluster removes its own homes");
     }

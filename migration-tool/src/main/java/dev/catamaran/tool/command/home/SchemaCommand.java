@@ -12,13 +12,14 @@ import picocli.CommandLine.Spec;
             "Checks, extends and dumps the Nacos config database, and fills it from"
                     + " embedded Derby.",
             "",
-            "Changes only add or widen, so old and new servers can write at once."
+            "Changes of the schema only add or widen, so old and new servers can write at once."
         },
         synopsisSubcommandLabel = "VERB",
         subcommands = {
             SchemaCheckCommand.class,
             SchemaPlanCommand.class,
             SchemaApplyCommand.class,
+            SchemaConvertCommand.class,
             SchemaDumpCommand.class,
             SchemaColumnsCommand.class,
             ImportDerbyCommand.class

@@ -5,13 +5,11 @@ import dev.catamaran.tool.command.common.Refusals;
 import dev.catamaran.tool.command.common.Replies;
 import dev.catamaran.tool.companion.JavaTimeZone;
 import dev.catamaran.tool.companion.SuccessorSettings;
-import dev.catamaran.tool.derby.DerbySnapshot.Reader;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.model.Refusal;
 import dev.catamaran.tool.records.ExportFile;
 import dev.catamaran.tool.records.RecordSet;
-import dev.catamaran.tool.release.NacosReleases;
-import dev.catamaran.tool.release.Trait;
+import dev.catamaran.tool.schema.ConfigConversion;
 import dev.catamaran.tool.upgrade.home.ClusterData;
 import dev.catamaran.tool.upgrade.home.DataCopy;
 import dev.catamaran.tool.upgrade.home.RecordReturn;
@@ -156,7 +154,7 @@ final class UpgradeHomeCommand implements Callable<Integer> {
     @Option(
             names = "--earlier",
             paramLabel = "VERSION",
-            description = "With pack-new: the release that returns.")
+            description = "With set-aside, return-derby and the two packs: the earlier release.")
     private String earlier = "";
 
     @Option(names = "--json", description = "Print the outcome as JSON; not with the packs.")
@@ -197,15 +195,12 @@ final class UpgradeHomeCommand implements Callable<Integer> {
         if (voters.isEmpty() || voters.size() < members.size()) {
             throw wrong(action + " needs --members HOST:PORT,...");
         }
-        Reader back =
-                NacosReleases.is(earlier, Trait.HAS_GRAY_TABLE.negate())
-                        ? Reader.BEFORE_2_5
-                        : Reader.EARLIER;
+
         boolean isOld = action.equals("pack-old");
         new ClusterData(
                         voters,
                         zone != null ? zone : JavaTimeZone.ofSaved(System.getenv()),
-                        isOld ? Reader.LATER : back)
+                        new ConfigConversion(earlier, release, !isOld))
                 .pack(
                         isOld ? oldData() : home.resolve("data"),
                         UpgradeHomeCommand::exportOnInput,
@@ -293,13 +288,14 @@ final class UpgradeHomeCommand implements Callable<Integer> {
                 : new DataCopy(
                                 Member.parse(address).stream().mapToInt(Member::port).findAny(),
                                 UpgradeHomeCommand::exportOnInput,
-                                Optional.of(System.in).filter(in -> !members.isEmpty()))
+                                Optional.of(System.in).filter(in -> !members.isEmpty()),
+                                earlier)
                         .inPlace(data, release);
     }
 
     private String giveBack(Path later, Path old) throws IOException {
         return action.equals("return-derby")
-                ? DataCopy.returnDerby(later, old)
+                ? DataCopy.returnDerby(later, old, ConfigConversion.back(earlier, release))
                 : RecordReturn.run(later, old);
     }
 

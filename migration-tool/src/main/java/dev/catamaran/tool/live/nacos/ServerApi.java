@@ -81,8 +81,12 @@ public record ServerApi(Transport transport, ServerKind kind) {
         return kind.isV3() ? get(pathOf3x).jsonIfOk().path("data") : get(path).jsonIfOk();
     }
 
+    JsonNode stateFields() throws IOException {
+        return content(STATE, STATE_V3);
+    }
+
     public State state() throws IOException {
-        JsonNode json = content(STATE, STATE_V3);
+        JsonNode json = stateFields();
         // the mode's field was renamed in 2.3
         boolean standalone =
                 Stream.of("standalone_mode", "startup_mode")

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Names one thing in the config database.
@@ -17,6 +18,10 @@ public record ContentKey(Type type, String name) {
      */
     public static final String BETAS_LISTED = "betas";
 
+    /** The groups of the AI registry's files, and of the notes of its migrations. */
+    private static final Pattern AI_GROUP =
+            Pattern.compile("nacos_internal|agent-version|(agentspec|prompt)__.+|skill_.+__.+");
+
     /** What an upgrade must keep, besides the naming records. */
     public enum Type {
         CONFIG,
@@ -24,10 +29,22 @@ public record ContentKey(Type type, String name) {
         NAMESPACE,
         USER,
         ROLE,
-        PERMISSION;
+        PERMISSION,
+        MCP_SERVER,
+        AGENT,
+        AGENT_SPEC,
+        SKILL,
+        PROMPT;
+
+        /** Whether it is part of the AI registry, which only Nacos 3 has. */
+        public boolean isAi() {
+            return compareTo(MCP_SERVER) >= 0;
+        }
 
         public String title() {
-            return name().toLowerCase(Locale.ROOT);
+            return this == MCP_SERVER
+                    ? "MCP server"
+                    : name().toLowerCase(Locale.ROOT).replace('_', ' ');
         }
     }
 
@@ -52,6 +69,16 @@ public record ContentKey(Type type, String name) {
         return type == Type.CONFIG || type == Type.BETA
                 ? Optional.of(ConfigKey.ofIndexKey(name))
                 : Optional.empty();
+    }
+
+    /** Nacos changes these configs without a history. The resources that own them are compared. */
+    public boolean isAiFile() {
+        return config().filter(
+                        config ->
+                                AI_GROUP.matcher(config.group()).matches()
+                                        || (config.group().startsWith("skill_")
+                                                && config.dataId().equals("skill_index.json")))
+                .isPresent();
     }
 
     /**

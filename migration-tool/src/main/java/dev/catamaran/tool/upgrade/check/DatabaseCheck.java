@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade.check;
 
+import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.release.Trait;
 import dev.catamaran.tool.schema.DatabaseColumns;
@@ -27,8 +28,26 @@ record DatabaseCheck(
     static final String COLUMNS = "columns-missing";
 
     /** Takes the archive or image of each target, by its release. */
-    CheckResult run(Map<String, String> targets) throws InterruptedException {
+    CheckResult run(Map<String, String> targets, MemberVersion from) throws InterruptedException {
         List<Finding> findings = new ArrayList<>();
+        String first = targets.keySet().stream().filter(Trait.NACOS_3::test).findFirst().orElse("");
+        new Finding(
+                        "",
+                        "needs-route",
+                        "Nacos %s does not copy the default namespace of %s, and the driver runs no SQL on %s"
+                                .formatted(first, from, database),
+                        "go through %s: give it to catamaran upgrade init as the target, and %s with --then"
+                                .formatted(
+                                        NacosReleases.PREFERRED.stream()
+                                                .filter(Trait.MIGRATES_DEFAULT_NAMESPACE)
+                                                .findFirst()
+                                                .orElseThrow(),
+                                        first))
+                .when(
+                        !first.isEmpty()
+                                && !Trait.NACOS_3.test(from)
+                                && !Trait.MIGRATES_DEFAULT_NAMESPACE.test(first))
+                .ifPresent(findings::add);
         if (!accepted.contains(COLUMNS)) {
             try {
                 addMissingColumns(targets, findings);

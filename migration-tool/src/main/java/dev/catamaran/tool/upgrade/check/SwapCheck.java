@@ -78,11 +78,14 @@ record SwapCheck(Observer observer, Duration limit, Set<String> accepted) {
                     CheckResult.CALLERS
                             + "The console moves to its own port, 8080 unless nacos.console.port is"
                             + " set. Allow that in your firewall.");
-            notes.add(
-                    CheckResult.CALLERS
-                            + "Nacos 3.x copies the configs of the default namespace to the ID"
-                            + " public. Their earlier history and their tags stay in the database,"
-                            + " but its console does not show them.");
+            known.extensions()
+                    .database()
+                    .ifPresent(
+                            database ->
+                                    notes.add(
+                                            CheckResult.CALLERS
+                                                    + "Nacos 3.x copies the configs of the default namespace to the ID public. The driver runs no SQL on %s, so their earlier history and their tags stay in the database, but the console does not show them."
+                                                            .formatted(database)));
         }
         if (Trait.SKIPS_UNSAFE_HTTP_CHECKS.test(target)) {
             Set<String> probed =

@@ -25,6 +25,7 @@ import dev.catamaran.tool.upgrade.plan.Edits;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import dev.catamaran.tool.upgrade.plan.Inventory;
 import dev.catamaran.tool.upgrade.plan.Step;
+import dev.catamaran.tool.upgrade.plan.TargetNeeds;
 import dev.catamaran.tool.upgrade.port.PlatformInspector;
 import dev.catamaran.tool.upgrade.port.StepFailedException;
 import dev.catamaran.tool.upgrade.port.TrafficControl;
@@ -163,15 +164,31 @@ public record UpgradeCheck(
             result =
                     result.and(
                             needs.run(
-                                    listed,
-                                    accessLog,
-                                    observer.file().replacement().hasOutage(),
-                                    store.items().keySet()));
+                                    listed, accessLog, observer.file().replacement().hasOutage()));
+            List<TargetNeeds> judged = needs.judged();
+            targets.subList(
+                            targets.size()
+                                    - (judged.isEmpty()
+                                            ? 0
+                                            : result.releases().size() - judged.size()),
+                            targets.size())
+                    .clear();
+            boolean hasAdapter = !judged.isEmpty() && judged.get(judged.size() - 1).hasAdapter();
             ImpactCheck impact =
                     new ImpactCheck(
-                            observer.cluster().usage(), cluster, accepted, needs.hasAdapter());
-            List<Client> clients = result.clients();
-            result = result.and(impact.run(targets, store.items(), clients, inventory, accessLog));
+                            observer.cluster().usage(),
+                            cluster,
+                            accepted,
+                            result.extensions().hasAdapter(),
+                            hasAdapter);
+            result =
+                    result.and(
+                            impact.run(
+                                    targets,
+                                    store.items(),
+                                    result.clients(),
+                                    inventory,
+                                    accessLog));
         }
         if (staged) {
             return result;
@@ -336,14 +353,18 @@ public record UpgradeCheck(
 
     private TargetCheck readTargets(ClusterState cluster, CheckResult known, Set<String> accepted)
             throws InterruptedException {
-        TargetCheck check =
-                new TargetCheck(inspector, known, observer.addresses().size() > 1, accepted);
         Optional<MemberVersion> from = cluster.oldestRelease();
+        TargetCheck check =
+                new TargetCheck(
+                        inspector,
+                        known,
+                        from.orElse(NacosReleases.ALL.get(0)),
+                        observer.addresses().size() > 1,
+                        accepted);
         List<TargetPlugins> targets = observer.file().targets();
         for (int i = 0; from.isPresent() && i < known.releases().size(); i++) {
             String release = known.releases().get(i);
             check.add(
-                    from.get(),
                     release,
                     targets.get(i),
                     i == 0 ? "plugins" : "the plugins of " + release + " under then");

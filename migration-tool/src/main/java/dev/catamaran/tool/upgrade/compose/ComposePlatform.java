@@ -235,6 +235,12 @@ public final class ComposePlatform extends EnginePlatform {
     }
 
     @Override
+    public void convertConfigs(Request request, List<String> options)
+            throws IOException, StepFailedException, InterruptedException {
+        execute(request, join(schema(request.address(), "convert", "--json"), options), Input.NONE);
+    }
+
+    @Override
     protected String trialDefinition(String address) throws IOException {
         return workspace.helpers(name(address)).service(Workspace.TRIAL).toString();
     }

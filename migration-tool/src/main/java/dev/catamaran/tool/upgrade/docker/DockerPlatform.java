@@ -332,6 +332,41 @@ public final class DockerPlatform extends EnginePlatform {
         execute(request, join(schema(address, "apply"), options), settingsInput(address));
     }
 
+    /** The server may be stopped, so this joins its networks as the trial does. */
+    @Override
+    public void convertConfigs(Request request, List<String> options)
+            throws IOException, StepFailedException, InterruptedException {
+        String address = request.address();
+        ContainerDefinition helper =
+                original(address).definition().helper(docker.at(address).name() + "-convert");
+        engine(address).attempt(List.of("docker", "rm", "--force", helper.name()), Input.NONE);
+        List<String> create =
+                List.of(
+                        "docker",
+                        "create",
+                        "--rm",
+                        "-i",
+                        "--log-driver=none",
+                        "--entrypoint=sh",
+                        "--name=" + helper.name());
+        create =
+                join(
+                        join(create, helper.options()),
+                        docker.image(),
+                        "-c",
+                        Resources.text("docker/schema.sh"),
+                        "schema",
+                        "convert");
+        execute(request, join(create, options), Input.NONE);
+        for (String network : helper.networks().keySet()) {
+            execute(request, helper.connectCommand(network), Input.NONE);
+        }
+        execute(
+                request,
+                List.of("docker", "start", "--attach", "-i", helper.name()),
+                settingsInput(address));
+    }
+
     /** The address is the machine's, which stays. */
     @Override
     public boolean refusesWhileStopped() {

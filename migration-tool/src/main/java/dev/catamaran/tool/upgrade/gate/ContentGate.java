@@ -1,9 +1,11 @@
 package dev.catamaran.tool.upgrade.gate;
 
+import dev.catamaran.tool.live.nacos.AiMigration;
 import dev.catamaran.tool.live.nacos.ConfigClient;
 import dev.catamaran.tool.model.config.ConfigKey;
 import dev.catamaran.tool.model.config.ContentKey;
 import dev.catamaran.tool.release.Trait;
+import dev.catamaran.tool.schema.ConfigConversion;
 import dev.catamaran.tool.upgrade.job.JobProgress;
 import dev.catamaran.tool.upgrade.job.JobProgress.StepResult;
 import dev.catamaran.tool.upgrade.job.Mark;
@@ -22,7 +24,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -266,6 +270,7 @@ public record ContentGate(Observer observer, RunningJob job, Step step, Set<Stri
                         && !observer.cluster().node(node).runs(Software.NACOS_3);
         Content served = returned ? now.withoutPublicRowsSince(before) : now;
         Set<String> differences = new TreeSet<>();
+        Map<String, Content> atPeers = new HashMap<>();
         for (ContentKey key :
                 before.differingIn(served, mergesPublic()).stream()
                         .sorted(Comparator.comparing(ContentKey::encoded))
@@ -282,6 +287,9 @@ public record ContentGate(Observer observer, RunningJob job, Step step, Set<Stri
                                     true))) {
                 continue;
             }
+            if (key.type().isAi() && isDeletedEverywhere(key, node, atPeers)) {
+                continue;
+            }
             if (key.config().isEmpty()
                     || (differences.size() < MAX_DIFFERENCES
                             && !wasPublished(key, missing, before, node, returned))) {
@@ -289,6 +297,58 @@ public record ContentGate(Observer observer, RunningJob job, Step step, Set<Stri
             }
         }
         return new Comparison(now, differences);
+    }
+
+    /**
+     * The AI registry has no history. But in a roll, a server that has passed its gate or not been
+     * replaced shares the database, and so tells a deletion from a loss.
+     */
+    private boolean isDeletedEverywhere(ContentKey key, String node, Map<String, Content> atPeers)
+            throws IOException {
+        List<String> peers = observer.file().peersOf(node);
+        if (peers.isEmpty() || observer.file().replacement().hasOutage()) {
+            return false;
+        }
+        if (!atPeers.containsKey(peers.get(0))) {
+            atPeers.put(peers.get(0), client().read(peers.get(0), config -> false));
+        }
+        return atPeers.values().stream()
+                .noneMatch(
+                        peer ->
+                                peer.items().containsKey(key)
+                                        || peer.unavailable().contains(key.type()));
+    }
+
+    /** Says which of Nacos's own migrations of the AI registry have not ended. */
+    public Optional<String> describeAiMigration(String node)
+            throws IOException, StepFailedException, InterruptedException {
+        Optional<Content> saved = job.store().read(Saved.CONTENT);
+        if (saved.isEmpty()
+                || !Trait.MIGRATES_AI_REGISTRY.test(step.to())
+                || Trait.MIGRATES_AI_REGISTRY.test(step.from())) {
+            return Optional.empty();
+        }
+        List<String> running = new ArrayList<>();
+        for (AiMigration migration : AiMigration.values()) {
+            if (saved.get().items().keySet().stream()
+                    .anyMatch(key -> key.type() == migration.type)) {
+                if (observer.retry(
+                        "the migration of the AI registry",
+                        READ_LIMIT,
+                        () -> client().hasEnded(node, migration))) {
+                    observer.say("Nacos has migrated the %ss".formatted(migration.type.title()));
+                } else {
+                    running.add(migration.describe());
+                }
+            }
+        }
+        return running.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "Nacos still migrates the AI registry in the background, and serves it meanwhile. It has ended once these configs of the namespace %s say so: %s."
+                                .formatted(
+                                        ConfigConversion.AI_STATE_NAMESPACE,
+                                        String.join("; ", running)));
     }
 
     /**

@@ -1,6 +1,7 @@
 package dev.catamaran.tool.upgrade.gate;
 
 import dev.catamaran.judgement.MemberVersion;
+import dev.catamaran.tool.live.nacos.SettingEffects;
 import dev.catamaran.tool.release.Trait;
 import dev.catamaran.tool.upgrade.job.Mark;
 import dev.catamaran.tool.upgrade.job.RunningJob;
@@ -50,6 +51,12 @@ public record FingerprintGate(Observer observer, RunningJob job, Set<String> acc
             return;
         }
         Set<String> ignored = new HashSet<>(accepted);
+        if (job.spec().keepsRelease()) {
+            // a restart is how an operator changes a setting
+            before.probes().keySet().stream()
+                    .filter(probe -> probe.startsWith(SettingEffects.PREFIX))
+                    .forEach(ignored::add);
+        }
         if (job.progress().pausesChecks()) {
             ignored.add(Fingerprint.HEALTH_CHECKS);
         }

@@ -13,6 +13,7 @@ import dev.catamaran.tool.jraftdisk.GroupFolder;
 import dev.catamaran.tool.jraftdisk.StoreFacts;
 import dev.catamaran.tool.model.Refusal;
 import dev.catamaran.tool.records.RecordSet;
+import dev.catamaran.tool.schema.ConfigConversion;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -28,7 +29,7 @@ import java.util.Optional;
  * @param voters the raft addresses of all servers
  * @param zone the server's time zone
  */
-public record ClusterData(List<String> voters, ZoneId zone, DerbySnapshot.Reader next) {
+public record ClusterData(List<String> voters, ZoneId zone, ConfigConversion conversion) {
 
     /** Writes the converted groups of a data folder as {@link PackedGroups}. */
     public void pack(Path data, StandaloneData.Served served, Path scratch, OutputStream out)
@@ -39,7 +40,7 @@ public record ClusterData(List<String> voters, ZoneId zone, DerbySnapshot.Reader
             if (home.isEmpty()) {
                 throw new Refusal(data + " holds no data of a Nacos cluster.");
             }
-            if (next != DerbySnapshot.Reader.LATER && hasStartedEmpty(home.get())) {
+            if (conversion.isReturn() && hasStartedEmpty(home.get())) {
                 throw new Refusal(
                         "the server of "
                                 + data
@@ -47,7 +48,7 @@ public record ClusterData(List<String> voters, ZoneId zone, DerbySnapshot.Reader
             }
             Path raft = scratch.resolve(GroupFolder.RAFT);
             RecordSet records = RecordSet.EMPTY;
-            if (next == DerbySnapshot.Reader.LATER || !RaftLogs.in(data).isEmpty()) {
+            if (!conversion.isReturn() || !RaftLogs.in(data).isEmpty()) {
                 records = convert(data, home, served, scratch);
             } else {
                 // the later release has never run here, so its groups are still as they were
@@ -104,7 +105,7 @@ public record ClusterData(List<String> voters, ZoneId zone, DerbySnapshot.Reader
                     new GroupFolder(raft.resolve(DerbySnapshot.GROUP)),
                     voters,
                     SnapshotArchive.CONFIG,
-                    DerbySnapshot.fold(configs, copy, zone, next));
+                    DerbySnapshot.fold(configs, copy, zone, conversion));
         }
         return records;
     }

@@ -1,10 +1,13 @@
 package dev.catamaran.tool.upgrade.home;
 
 import dev.catamaran.judgement.MemberVersion;
+import dev.catamaran.tool.derby.DerbyConversion;
 import dev.catamaran.tool.home.DurableFiles;
 import dev.catamaran.tool.home.HomeCopy;
 import dev.catamaran.tool.model.Refusal;
 import dev.catamaran.tool.release.NacosReleases;
+import dev.catamaran.tool.release.Trait;
+import dev.catamaran.tool.schema.ConfigConversion;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.FileVisitOption;
@@ -24,18 +27,25 @@ import java.util.stream.Stream;
  *
  * @param standalonePort the HTTP port, if the server runs standalone and its data is converted
  * @param packed the {@link PackedGroups} that take the copy's place in an offline upgrade
+ * @param earlier the release that wrote the data; empty if it is unknown
  */
 public record DataCopy(
-        OptionalInt standalonePort, StandaloneData.Served served, Optional<InputStream> packed) {
+        OptionalInt standalonePort,
+        StandaloneData.Served served,
+        Optional<InputStream> packed,
+        String earlier) {
 
     public DataCopy(OptionalInt standalonePort, StandaloneData.Served served) {
-        this(standalonePort, served, Optional.empty());
+        this(standalonePort, served, Optional.empty(), "");
     }
 
     /** In a container's data folder: the data of the other releases. */
     private static final String RELEASES = "catamaran-releases";
 
     static final String DERBY = "derby-data";
+
+    /** From Nacos 3.2 on: the plugins that operators have switched or configured at run time. */
+    private static final String PLUGIN_STATE = "plugin";
 
     /** Nacos writes these again from its database when it starts. */
     private static final Pattern CACHE = Pattern.compile("(tenant-)?(config|beta|tag|gray)-data");
@@ -105,16 +115,18 @@ public record DataCopy(
     }
 
     /**
-     * Gives the old data folder a copy of the later release's Derby database, which has only gained
-     * tables and columns. The old database is moved aside.
+     * Gives the old data folder a copy of the later release's Derby database, converted back. The
+     * old database is moved aside.
      */
-    public static String returnDerby(Path later, Path old) throws IOException {
+    public static String returnDerby(Path later, Path old, ConfigConversion conversion)
+            throws IOException {
         if (!Files.isDirectory(later.resolve(DERBY)) || !Files.isDirectory(old)) {
             return "There is no Derby database to return.";
         }
         Path incoming = old.resolve(DERBY + "-incoming");
         HomeCopy.remove(incoming);
         tree(later.resolve(DERBY), incoming);
+        DerbyConversion.ofSingleServer(incoming, conversion);
         DurableFiles.syncTree(incoming);
         if (Files.exists(old.resolve(DERBY))) {
             Files.move(
@@ -161,10 +173,17 @@ public record DataCopy(
                     "The data was converted, with %d persistent instances."
                             .formatted(
                                     StandaloneData.convert(
-                                            old, folder, standalonePort.getAsInt(), served));
+                                            old,
+                                            folder,
+                                            standalonePort.getAsInt(),
+                                            served,
+                                            ConfigConversion.upgrade(earlier, release.text())));
         } else {
             List<Path> logs =
-                    NacosReleases.readsRebuiltLogs(release) ? RaftLogs.in(old) : List.of();
+                    NacosReleases.readsRebuiltLogs(release)
+                                    && !Trait.WRITES_LATER_RAFT_LOGS.test(earlier)
+                            ? RaftLogs.in(old)
+                            : List.of();
             for (Path file : contents(old)) {
                 String name = String.valueOf(file.getFileName());
                 if (!CACHE.matcher(name).matches()) {
@@ -175,6 +194,10 @@ public record DataCopy(
             if (!logs.isEmpty()) {
                 done += " Its raft logs were rebuilt and verified.";
             }
+        }
+        if (Files.isDirectory(old.resolve(PLUGIN_STATE))
+                && Files.notExists(folder.resolve(PLUGIN_STATE))) {
+            tree(old.resolve(PLUGIN_STATE), folder.resolve(PLUGIN_STATE));
         }
         DurableFiles.syncTree(folder);
         return done;

@@ -15,7 +15,7 @@ import dev.catamaran.registry.v2.GroupPayloads;
 import dev.catamaran.registry.v2.SnapshotArchive;
 import dev.catamaran.registry.v2.SnapshotBodies;
 import dev.catamaran.tool.companion.SuccessorSettings;
-import dev.catamaran.tool.derby.DerbyColumns;
+import dev.catamaran.tool.derby.DerbyConversion;
 import dev.catamaran.tool.home.HomeFinding;
 import dev.catamaran.tool.home.HomeInspection;
 import dev.catamaran.tool.home.HomeInspector;
@@ -26,6 +26,7 @@ import dev.catamaran.tool.jraftdisk.GroupFolder;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.model.Refusal;
 import dev.catamaran.tool.records.RecordSet;
+import dev.catamaran.tool.schema.ConfigConversion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,13 +48,14 @@ public final class StandaloneData {
      * @param served the records that the old server showed; asked only if its files lack them
      * @return how many instances were written
      */
-    public static int convert(Path old, Path data, int port, Served served)
+    public static int convert(
+            Path old, Path data, int port, Served served, ConfigConversion conversion)
             throws IOException, Refusal {
         Files.createDirectories(data);
         Path derby = old.resolve(DataCopy.DERBY);
         if (Files.isDirectory(derby)) {
             DataCopy.tree(derby, data.resolve(DataCopy.DERBY));
-            DerbyColumns.add(data.resolve(DataCopy.DERBY));
+            DerbyConversion.ofSingleServer(data.resolve(DataCopy.DERBY), conversion);
         }
         Optional<HomeRecords> stored = inspect(old).map(HomeInspection::records);
         Path raft = data.resolve(GroupFolder.RAFT);

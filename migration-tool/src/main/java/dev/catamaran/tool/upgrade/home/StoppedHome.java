@@ -209,7 +209,8 @@ public final class StoppedHome {
         return new DataCopy(
                         standalone ? OptionalInt.of(address.port()) : OptionalInt.empty(),
                         served,
-                        Optional.of(System.in).filter(in -> settings.offline()))
+                        Optional.of(System.in).filter(in -> settings.offline()),
+                        settings.release())
                 .toHome(layout.data(), target, server.get().version());
     }
 

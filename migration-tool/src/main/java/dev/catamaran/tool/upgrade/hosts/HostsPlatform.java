@@ -246,6 +246,12 @@ public final class HostsPlatform implements ServerControl {
     }
 
     @Override
+    public void convertConfigs(Request request, List<String> options)
+            throws StepFailedException, InterruptedException {
+        act(request, Input.NONE, join(List.of("schema", "convert"), options));
+    }
+
+    @Override
     public void prove(Request request)
             throws IOException, StepFailedException, InterruptedException {
         Credentials admin = context.trial().admin();
@@ -312,7 +318,9 @@ public final class HostsPlatform implements ServerControl {
         String home =
                 change == DataChange.PACK_NEW && !hosts.inPlace() ? host.nacos2() : host.home();
         List<String> verb =
-                change.verb(home, hasTwoHomes ? List.of("--nacos", host.nacos2()) : options);
+                change.verb(
+                        home,
+                        hasTwoHomes ? join(List.of("--nacos", host.nacos2()), options) : options);
         if (hosts.inPlace()) {
             changeInPlace(request, change, verb, Input.of(input));
             return;

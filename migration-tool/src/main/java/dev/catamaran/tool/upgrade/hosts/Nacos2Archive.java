@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /** Checks the distribution to upgrade to, before it is copied anywhere. */
 final class Nacos2Archive {
@@ -41,7 +42,7 @@ final class Nacos2Archive {
                             : "";
             Optional<MemberVersion> version = RELEASES.get(key);
             if (version == null || key.isEmpty()) {
-                version = version(open(archive));
+                version = readJar(open(archive), ServerJar::read).map(ServerJar::version);
                 RELEASES.put(key, version);
             }
             if (version.filter(one -> !staged || UpgradePolicy.canFollowMember(one)).isPresent()) {
@@ -71,14 +72,18 @@ final class Nacos2Archive {
         return SoftwareArchive.open(archive, ServerJar.PATH);
     }
 
-    private static Optional<MemberVersion> version(SoftwareArchive archive) throws IOException {
+    private interface JarReader<T> {
+        T read(Path jar) throws IOException;
+    }
+
+    private static <T> T readJar(SoftwareArchive archive, JarReader<T> reader) throws IOException {
         Path jar = Files.createTempFile("catamaran-nacos2", ".jar");
         try {
             archive.read(
                     ServerJar.PATH,
                     (entry, content) ->
                             Files.copy(content, jar, StandardCopyOption.REPLACE_EXISTING));
-            return ServerJar.read(jar).map(ServerJar::version);
+            return reader.read(jar);
         } finally {
             Files.deleteIfExists(jar);
         }
@@ -95,8 +100,12 @@ final class Nacos2Archive {
         return "";
     }
 
-    /** The jars in its folder {@code plugins}. */
+    /** The jars in its folder {@code plugins}, and the plugins in its server's jar. */
     static List<String> plugins(Path archive) throws IOException {
-        return open(archive).entries().keySet().stream().filter(Plugins::isLoaded).toList();
+        SoftwareArchive opened = open(archive);
+        return Stream.concat(
+                        opened.entries().keySet().stream().filter(Plugins::isLoaded),
+                        readJar(opened, Plugins::inJar).stream())
+                .toList();
     }
 }

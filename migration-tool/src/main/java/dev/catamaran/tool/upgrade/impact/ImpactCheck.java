@@ -3,6 +3,8 @@ package dev.catamaran.tool.upgrade.impact;
 import dev.catamaran.tool.live.nacos.replay.MetricNames;
 import dev.catamaran.tool.live.nacos.replay.ReadRequest;
 import dev.catamaran.tool.model.config.ContentKey;
+import dev.catamaran.tool.release.GeneratedDifferences;
+import dev.catamaran.tool.release.Trait;
 import dev.catamaran.tool.upgrade.callers.AccessLog;
 import dev.catamaran.tool.upgrade.callers.LoggedCall;
 import dev.catamaran.tool.upgrade.callers.RouteCounters;
@@ -22,7 +24,11 @@ import java.util.TreeSet;
 
 /** Completes the evidence for {@link CallerImpact}, and says which part could not be read. */
 public record ImpactCheck(
-        UsageClient servers, ClusterState cluster, Set<String> accepted, boolean hasAdapter) {
+        UsageClient servers,
+        ClusterState cluster,
+        Set<String> accepted,
+        boolean hadAdapter,
+        boolean hasAdapter) {
     /** Each address costs one call, which the server passes to all its peers. */
     private static final int MAX_CLIENTS = 500;
 
@@ -75,7 +81,13 @@ public record ImpactCheck(
                                         .formatted(node.address(), e.getMessage()));
             }
         }
-        List<LoggedCall> calls = log.calls();
+        List<LoggedCall> calls =
+                log.calls().stream()
+                        .filter(
+                                call ->
+                                        running.stream()
+                                                .anyMatch(release -> mayServe(release, call)))
+                        .toList();
         try {
             calls = withContentTypes(address, calls);
         } catch (IOException e) {
@@ -95,6 +107,15 @@ public record ImpactCheck(
                         missesCallers,
                         hasAdapter);
         return CallerImpact.assess(running, targets, usage, accepted).withNotes(gaps);
+    }
+
+    /** A log can reach back to an earlier release, whose routes the running one has lost. */
+    private boolean mayServe(String release, LoggedCall call) {
+        String route = CallerImpact.route(call);
+        return !Trait.LACKS_V1_API.test(release)
+                || !route.matches("\\S+ /v[12]/.*")
+                || new GeneratedDifferences(release, release, hadAdapter).route(route)
+                        != GeneratedDifferences.Route.REMOVED;
     }
 
     /** Repeats the logged reads of configs, since a log does not show an answer's headers. */

@@ -13,6 +13,7 @@ import dev.catamaran.tool.upgrade.plan.Baseline;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
 import dev.catamaran.tool.upgrade.plan.Client;
 import dev.catamaran.tool.upgrade.plan.Finding;
+import dev.catamaran.tool.upgrade.plan.TargetNeeds;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -51,7 +52,10 @@ record RouteImpact(String from, String to, Usage usage, Set<String> named) {
                         calls.stream().allMatch(call -> call.userAgent().startsWith("Nacos-"));
                 String remedy =
                         needsAdapter(route)
-                                ? "give the target the plugin "
+                                ? (Trait.LACKS_ADAPTER.test(to)
+                                                ? "go no further than %s with the plugin "
+                                                        .formatted(TargetNeeds.lastWithAdapter())
+                                                : "give the target the plugin ")
                                         + Plugins.LEGACY_ADAPTER
                                         + ", or move these callers to the v3 API"
                                 : ofSdks
@@ -126,7 +130,8 @@ record RouteImpact(String from, String to, Usage usage, Set<String> named) {
     List<String> unknownRoutes() {
         return note(
                         CheckResult.NOT_COMPARED
-                                + "whether Nacos %s serves %s, which %s. The trial asks it.",
+                                + "whether Nacos %s serves %s, which %s. The trial repeats only"
+                                + " reads.",
                         usage.calls(),
                         route -> isUnknown(route) && named.add("unknown " + route))
                 .stream()

@@ -291,6 +291,12 @@ public final class KubernetesPlatform implements ServerControl {
         schema(request, "apply", options.toArray(String[]::new));
     }
 
+    @Override
+    public void convertConfigs(Request request, List<String> options)
+            throws StepFailedException, InterruptedException {
+        schema(request, "convert", options.toArray(String[]::new));
+    }
+
     private void schema(Request request, String verb, String... options)
             throws StepFailedException, InterruptedException {
         String address = request.address();

@@ -3,10 +3,12 @@ package dev.catamaran.tool.upgrade.live;
 import dev.catamaran.tool.live.nacos.ConfigClient;
 import dev.catamaran.tool.live.nacos.ConfigClient.HistoryEntry;
 import dev.catamaran.tool.live.nacos.ConfigPages;
+import dev.catamaran.tool.live.nacos.ServerApi;
 import dev.catamaran.tool.model.config.Config;
 import dev.catamaran.tool.model.config.ConfigKey;
 import dev.catamaran.tool.model.config.ContentKey;
 import dev.catamaran.tool.model.config.LastModified;
+import dev.catamaran.tool.release.Trait;
 import dev.catamaran.tool.schema.DefaultNamespaceSync;
 import dev.catamaran.tool.upgrade.plan.Content;
 import dev.catamaran.tool.upgrade.port.Canary;
@@ -34,6 +36,12 @@ import java.util.Set;
 record DefaultNamespaceRepair(ConfigClient client, Optional<Content> lastSeen) {
     /** Returns the configs that could not be repaired, each with the reason. */
     List<String> run() throws IOException {
+        if (client.isV3()
+                && !Trait.MIGRATES_DEFAULT_NAMESPACE.test(
+                        new ServerApi(client.server()::call, client.kind()).state().version())) {
+            // a publish there writes no legacy row
+            return List.of();
+        }
         Map<ConfigKey, String> legacyRows = new HashMap<>();
         Map<ConfigKey, String> publicRows = new HashMap<>();
         ConfigPages pages = client.pagesOfAllNamespaces();

@@ -10,6 +10,7 @@ import dev.catamaran.tool.live.nacos.ServerApi;
 import dev.catamaran.tool.live.nacos.ServerCall;
 import dev.catamaran.tool.live.nacos.ServerKind;
 import dev.catamaran.tool.live.nacos.ServerReply;
+import dev.catamaran.tool.live.nacos.SettingEffects;
 import dev.catamaran.tool.upgrade.plan.Fingerprint;
 import dev.catamaran.tool.upgrade.port.Canary;
 import java.io.IOException;
@@ -52,6 +53,9 @@ record FingerprintReader(
         }
         switches.keySet().retainAll(SWITCHES);
         switches.forEach((name, value) -> probes.put(Fingerprint.SWITCH + name, value));
+        if (!node.isMember()) {
+            probes.putAll(SettingEffects.read(server, kind));
+        }
         probes.put("metrics-route", outcome(new ServerApi(anonymous::probe).prometheus()));
         Instances calls = new Instances(server::once, kind);
         InstanceRecord plain = instance(Map.of());

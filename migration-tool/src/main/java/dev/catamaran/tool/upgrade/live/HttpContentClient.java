@@ -2,9 +2,10 @@ package dev.catamaran.tool.upgrade.live;
 
 import dev.catamaran.tool.config.ConfigBackup;
 import dev.catamaran.tool.live.Parallel;
-import dev.catamaran.tool.live.nacos.AccountLists;
+import dev.catamaran.tool.live.nacos.AiMigration;
 import dev.catamaran.tool.live.nacos.ConfigClient;
 import dev.catamaran.tool.live.nacos.ConfigPages;
+import dev.catamaran.tool.live.nacos.ContentLists;
 import dev.catamaran.tool.model.config.ConfigKey;
 import dev.catamaran.tool.model.config.ContentKey;
 import dev.catamaran.tool.model.config.Release;
@@ -68,14 +69,19 @@ record HttpContentClient(Function<String, NodeReader> nodes) implements ContentC
                     .get()
                     .forEach(id -> items.put(new ContentKey(ContentKey.Type.NAMESPACE, id), ""));
         }
-        for (ContentKey.Type type : AccountLists.FIELDS.keySet()) {
-            new AccountLists(client.server(), client.kind())
-                    .list(type)
+        for (ContentKey.Type type : ContentLists.types()) {
+            new ContentLists(client.server(), client.kind())
+                    .list(type, namespaces.orElse(List.of()))
                     .ifPresentOrElse(
                             keys -> keys.forEach(key -> items.put(key, "")),
                             () -> unavailable.add(type));
         }
         return new Content(items, unavailable, historyId);
+    }
+
+    @Override
+    public boolean hasEnded(String address, AiMigration migration) throws IOException {
+        return migration.hasEnded(configs(address));
     }
 
     /** A server that erases its config files while it writes them loses the oldest configs. */

@@ -235,7 +235,9 @@ public record UpgradeJob(
                         ? List.of()
                         : platform.inspector().leftBehind(upgraded);
         List<String> lines = new ArrayList<>(upgraded ? TrialNotes.read(folder) : List.of());
-        if (upgraded || result.outcome() == Driver.Outcome.SECURED) {
+        if (upgraded
+                || result.outcome() == Driver.Outcome.SECURED
+                || result.outcome() == Driver.Outcome.ROLLED_BACK) {
             lines.addAll(securityLines(store.read(Saved.SECURITY)));
         }
         lines.addAll(upgraded ? summaryLines(platform) : List.of());

@@ -168,6 +168,13 @@ public final class Replay {
         this.recordingMs = ticker.nowMs() - beganMs;
     }
 
+    /** A trial without a copy of the data has no AI registry, or an empty one. */
+    Replay skipAiRoutesIf(boolean skips) {
+        recorded.keySet()
+                .removeIf(read -> skips && read.request().path().matches("/v3/\\w+/ai/.*"));
+        return this;
+    }
+
     /** The order of the hashes spreads the sample over namespaces and algorithms. */
     private static Stream<Read> some(
             List<ConfigKey> configs, Predicate<ConfigKey> wanted, String what) {

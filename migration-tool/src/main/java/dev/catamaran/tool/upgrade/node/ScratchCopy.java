@@ -5,11 +5,12 @@ import dev.catamaran.tool.companion.InheritedEnvironment;
 import dev.catamaran.tool.companion.Nacos3Settings;
 import dev.catamaran.tool.companion.Plugins;
 import dev.catamaran.tool.companion.SuccessorSettings;
-import dev.catamaran.tool.derby.DerbySnapshot;
+import dev.catamaran.tool.home.ServerJar;
 import dev.catamaran.tool.live.ServerAddress;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.model.Refusal;
 import dev.catamaran.tool.records.RecordSet;
+import dev.catamaran.tool.schema.ConfigConversion;
 import dev.catamaran.tool.schema.DatabaseSettings;
 import dev.catamaran.tool.upgrade.home.ClusterData;
 import dev.catamaran.tool.upgrade.home.StandaloneData;
@@ -38,6 +39,7 @@ final class ScratchCopy implements AutoCloseable {
     private final Path folder;
     private final Properties settings = new Properties();
     private Map<String, String> inherited = Map.of();
+    private String earlier = "";
     private boolean ownStore;
     private boolean keepLogs;
     private boolean standalone;
@@ -100,6 +102,7 @@ final class ScratchCopy implements AutoCloseable {
         settings.putAll(NacosProperties.parse(Files.readAllBytes(file)));
         DatabaseSettings old = DatabaseSettings.read(home, environment);
         standalone = old.standalone();
+        earlier = old.release();
         heapMb = old.process().map(process -> process.command().heapMb()).orElse(0);
 
         offline = old.offline();
@@ -172,16 +175,22 @@ final class ScratchCopy implements AutoCloseable {
 
     /** Where the upgrade converts the data, the trial proves that conversion too. */
     void addData(Path home) throws IOException, Refusal {
+        String release =
+                ServerJar.read(folder.resolve(ServerJar.PATH))
+                        .map(jar -> jar.version().text())
+                        .orElse("");
+        ConfigConversion conversion = ConfigConversion.upgrade(earlier, release);
         if (offline) {
             List<String> itself = List.of(new Member(host(), Integer.parseInt(port())).raft());
-            new ClusterData(itself, ZoneId.systemDefault(), DerbySnapshot.Reader.LATER)
+            new ClusterData(itself, ZoneId.systemDefault(), conversion)
                     .convert(home.resolve("data"), folder.resolve("data"));
         }
         if (standalone) {
             // a Nacos 1.3 shows its records only to the real conversion
             Path data = home.resolve("data");
             int port = Integer.parseInt(port());
-            StandaloneData.convert(data, folder.resolve("data"), port, () -> RecordSet.EMPTY);
+            StandaloneData.convert(
+                    data, folder.resolve("data"), port, () -> RecordSet.EMPTY, conversion);
         }
     }
 
@@ -231,6 +240,10 @@ final class ScratchCopy implements AutoCloseable {
 
     boolean hasLogins() {
         return Boolean.parseBoolean(settings.getProperty("nacos.core.auth.enabled"));
+    }
+
+    boolean protectsAdminApi() {
+        return isNacos3() && Nacos3Settings.protectsAdminApi(settings::getProperty);
     }
 
     /** The values of the settings that must not be shown. */

@@ -10,6 +10,7 @@ import dev.catamaran.tool.live.nacos.Instances;
 import dev.catamaran.tool.live.nacos.LiveServer;
 import dev.catamaran.tool.live.nacos.Namespaces;
 import dev.catamaran.tool.live.nacos.ServerApi;
+import dev.catamaran.tool.live.nacos.SettingEffects;
 import dev.catamaran.tool.live.nacos.replay.PushProbe;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.model.config.ConfigKey;
@@ -24,6 +25,7 @@ import dev.catamaran.tool.upgrade.port.Ticker;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -90,6 +92,8 @@ public record TrialComparison(
         try (LiveServer server = new LiveServer(running, login);
                 LiveServer target = new LiveServer(trial, trialLogin)) {
             if (replay.isPresent()) {
+                requireSameEffects(
+                        side(server), side(target), trialLogin.isNone() && !login.isNone());
                 // first, because the content's comparison would offer to accept its symptom
                 requireDefaultNamespace(side(server), side(target));
             }
@@ -105,6 +109,21 @@ public record TrialComparison(
 
     private static Side side(LiveServer server) throws IOException {
         return new Side(server, TrialStart.kind(server));
+    }
+
+    static void requireSameEffects(Side from, Side to, boolean isTrialOpen)
+            throws IOException, InterruptedException {
+        Map<String, String> before = SettingEffects.read(from.server(), from.kind());
+        if (isTrialOpen) {
+            before.keySet().removeAll(SettingEffects.OF_LOGINS);
+        }
+        List<String> changes =
+                SettingEffects.changes(before, SettingEffects.read(to.server(), to.kind()));
+        if (!changes.isEmpty()) {
+            throw new Replay.AnswersDifferException(
+                    "a setting has lost its effect: %s. Look for a variable, an option or a file of the target that overrides it. If you want the change, add --accept %s"
+                            .formatted(String.join("; ", changes), Replay.ANSWERS_DIFFER));
+        }
     }
 
     /** A database plugin can store the default namespace under an ID of its own. */
@@ -131,6 +150,7 @@ public record TrialComparison(
                         .compare(new Instances(to.server()::probe, to.kind())));
         lines.addAll(
                 replay.orElseThrow()
+                        .skipAiRoutesIf(!ownStore)
                         .compare(configs, to.server(), to.kind(), inTrial)
                         .lines()
                         .toList());

@@ -115,6 +115,8 @@ public final class TrialContentCheck {
         }
         Content shown = trial.read();
         Set<ContentKey> differing = before.get().differingIn(shown, false);
+        // a trial on the real database has its AI registry turned off
+        differing.removeIf(key -> shown.unavailable().contains(key.type()));
         // Nacos 3.x lists a column md5 that can be stale. Replay compares encrypted configs.
         Predicate<ContentKey> mayBeStale =
                 key -> nacos3 || key.config().filter(ContentKey::isEncrypted).isPresent();

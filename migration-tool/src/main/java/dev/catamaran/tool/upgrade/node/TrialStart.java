@@ -87,8 +87,9 @@ public record TrialStart(
         }
         try (ScratchCopy copy = ScratchCopy.of(nacos, workDir)) {
             copy.configure(home, PortProbe.freeLoopbackAddress(), environment);
-            Credentials login = copy.hasLogins() ? admin.read() : Credentials.NONE;
-            if (copy.hasLogins() && login.isNone()) {
+            boolean needsLogin = copy.hasLogins() || copy.protectsAdminApi();
+            Credentials login = needsLogin ? admin.read() : Credentials.NONE;
+            if (needsLogin && login.isNone()) {
                 throw new IOException(
                         "authentication is enabled. Pass an administrator's name and password on"
                                 + " two lines of standard input.");
@@ -102,7 +103,7 @@ public record TrialStart(
             try (ScriptedServer server = ScriptedServer.start(copy, javaHome, environment)) {
                 awaitReady(server, copy.address(), log);
                 copy.requireManagementPort();
-                exercise(copy.address(), login, node);
+                exercise(copy.address(), login, node, copy.hasLogins());
                 compared = comparison.requireIn(copy.address(), login, copy.hasOwnStore());
             } catch (IOException e) {
                 copy.keepLogs();
@@ -171,8 +172,9 @@ public record TrialStart(
         return Trait.NACOS_3.test(version) ? ServerKind.ANY_WITH_V3 : ServerKind.ANY_WITH_V1;
     }
 
-    /** Publishes, reads and deletes a config, and checks that logins protect it. */
-    public static void exercise(ServerAddress address, Credentials login, Member node)
+    /** Publishes, reads and deletes a config, and checks that any login for clients protects it. */
+    public static void exercise(
+            ServerAddress address, Credentials login, Member node, boolean clientsLogIn)
             throws IOException, InterruptedException {
         String dataId = "prove-" + node.toString().replaceAll("[^A-Za-z0-9.]", "-");
 
@@ -185,7 +187,9 @@ public record TrialStart(
             ServerReply deleted;
             try {
                 awaitContent(server, config, content);
-                if (!login.isNone() && !anonymous.probe(config.reading()).isForbidden()) {
+                if (clientsLogIn
+                        && !login.isNone()
+                        && !anonymous.probe(config.reading()).isForbidden()) {
                     throw new IOException(
                             "authentication is enabled, but the trial server did not refuse an"
                                     + " anonymous read");

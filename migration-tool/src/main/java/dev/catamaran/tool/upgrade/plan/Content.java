@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * The configs, betas, namespaces, users, roles and permissions that a server shows.
+ * The configs, betas, namespaces, accounts and AI resources that a server shows.
  *
  * @param items a config's MD5, and an empty text for everything else
  * @param unavailable the types for which the server has no route
@@ -46,7 +46,11 @@ public record Content(
      */
     public Set<ContentKey> differingIn(Content later, boolean mergesPublic) {
         return items.entrySet().stream()
-                .filter(item -> !later.unavailable.contains(item.getKey().type()))
+                .filter(
+                        item ->
+                                item.getKey().type().isAi()
+                                        || !later.unavailable.contains(item.getKey().type()))
+                .filter(item -> !item.getKey().isAiFile())
                 .filter(item -> !mergesPublic || !isCopy(item.getKey()))
                 .filter(
                         item ->
@@ -117,6 +121,7 @@ public record Content(
     /** What a database with these digests lacks, apart from what has changed by a later reading. */
     public Set<ContentKey> lackingIn(Set<String> digests, Content later) {
         return items.entrySet().stream()
+                .filter(item -> !item.getKey().type().isAi())
                 .filter(item -> item.getValue().equals(later.items.get(item.getKey())))
                 .filter(item -> !isAmong(digests, item.getKey(), item.getValue()))
                 .map(Map.Entry::getKey)
@@ -135,7 +140,13 @@ public record Content(
     public String counts(Content other, Set<ContentKey.Type> types) {
         StringJoiner counts = new StringJoiner(", ");
         for (ContentKey.Type type : new TreeSet<>(types)) {
-            long count = items.keySet().stream().filter(key -> key.type() == type).count();
+            long count =
+                    items.keySet().stream()
+                            .filter(key -> key.type() == type && !key.isAiFile() && !isCopy(key))
+                            .count();
+            if (type.isAi() && count == 0) {
+                continue;
+            }
             if (unavailable.contains(type) || other.unavailable.contains(type)) {
                 counts.add("no " + type.title() + "s (the server does not list them)");
             } else if (count > 0 || type == ContentKey.Type.CONFIG) {

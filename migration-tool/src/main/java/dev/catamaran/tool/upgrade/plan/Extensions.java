@@ -8,7 +8,9 @@ import java.util.Optional;
  *
  * @param database the platform of a database other than MySQL and Derby, such as {@code postgresql}
  * @param keptPlugins the servers' plugins that the target loads too
+ * @param hasAdapter whether they have the legacy adapter
  */
-public record Extensions(Optional<String> database, boolean usesLdap, List<String> keptPlugins) {
-    public static final Extensions NONE = new Extensions(Optional.empty(), false, List.of());
+public record Extensions(
+        Optional<String> database, boolean usesLdap, List<String> keptPlugins, boolean hasAdapter) {
+    public static final Extensions NONE = new Extensions(Optional.empty(), false, List.of(), false);
 }

@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade.plan;
 
+import dev.catamaran.tool.live.nacos.SettingEffects;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -42,6 +43,7 @@ public record Fingerprint(Map<String, String> probes) {
                         probe ->
                                 !probe.getKey().startsWith(SWITCH)
                                         && !probe.getKey().startsWith(ANONYMOUS)
+                                        && !probe.getKey().startsWith(SettingEffects.PREFIX)
                                         && !probe.getValue().equals(WORKS));
         return new Fingerprint(shared);
     }
@@ -71,7 +73,9 @@ public record Fingerprint(Map<String, String> probes) {
         List<String> deviations = new ArrayList<>();
         for (String probe : new TreeSet<>(probes.keySet())) {
             String before = probes.get(probe);
-            String outcome = now.probes.getOrDefault(probe, "unknown");
+            String outcome =
+                    now.probes.getOrDefault(
+                            probe, probe.startsWith(SettingEffects.PREFIX) ? before : "unknown");
             if (!accepted.contains(probe) && !outcome.equals(before)) {
                 deviations.add(
                         "%s at %s was \"%s\" before the upgrade and is now \"%s\". %s"

@@ -2,25 +2,54 @@ package dev.catamaran.tool.upgrade.plan;
 
 import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.tool.companion.Plugins;
-import dev.catamaran.tool.model.config.ContentKey;
+import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.release.Trait;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
 /**
  * What a target needs to serve the same clients and data as the running release. Pure.
  *
+ * @param servedV1 whether the release before it serves the v1 API
  * @param plugins all that the target will load
  * @param key the upgrade file's key for this target's plugins
  */
-public record TargetNeeds(MemberVersion from, MemberVersion to, List<String> plugins, String key) {
+public record TargetNeeds(boolean servedV1, MemberVersion to, List<String> plugins, String key) {
 
     private static final String CUT_OFF = "clients-cut-off";
-    private static final String LDAP_LIBRARY = "spring-ldap-core";
 
     public boolean hasAdapter() {
         return Plugins.contains(plugins, Plugins.LEGACY_ADAPTER);
+    }
+
+    public boolean servesV1() {
+        return !Trait.LACKS_V1_API.test(to) || (hasAdapter() && !Trait.LACKS_ADAPTER.test(to));
+    }
+
+    /** The last preferred release at which callers of the v1 API can stay. */
+    public static MemberVersion lastWithAdapter() {
+        return NacosReleases.PREFERRED.stream()
+                .filter(Trait.LACKS_ADAPTER.negate())
+                .reduce((earlier, later) -> later)
+                .orElseThrow();
+    }
+
+    private String howToServeV1() {
+        return Trait.LACKS_ADAPTER.test(to)
+                ? "go no further than %s with the plugin %s, which does not fit %s"
+                        .formatted(lastWithAdapter(), Plugins.LEGACY_ADAPTER, to)
+                : "add the jar of %s to %s in the upgrade file"
+                        .formatted(Plugins.LEGACY_ADAPTER, key);
+    }
+
+    public Optional<Finding> ofAdapter() {
+        return new Finding(
+                        "",
+                        "plugin-jar",
+                        "Nacos %s does not start with %s".formatted(to, Plugins.LEGACY_ADAPTER),
+                        "remove it from %s in the upgrade file, and from the target's archive, image or mounts"
+                                .formatted(key))
+                .when(hasAdapter() && Trait.LACKS_ADAPTER.test(to));
     }
 
     /**
@@ -31,7 +60,7 @@ public record TargetNeeds(MemberVersion from, MemberVersion to, List<String> plu
      */
     public CheckResult ofClients(
             Optional<List<Client>> clients, Optional<String> blindness, boolean hasRollback) {
-        if (hasAdapter() || !Trait.LACKS_V1_API.test(to) || Trait.LACKS_V1_API.test(from)) {
+        if (servesV1() || !servedV1) {
             return CheckResult.NOTHING;
         }
         List<Client> overHttp =
@@ -43,23 +72,23 @@ public record TargetNeeds(MemberVersion from, MemberVersion to, List<String> plu
                             CUT_OFF,
                             "Nacos %s has no v1 or v2 HTTP API, and the upgrade cannot be rolled back once it has ended. Scripts that use that API would fail only then, and cannot be seen: %s"
                                     .formatted(to, blindness.get()),
-                            "add the jar of %s to %s in the upgrade file. If no script or application uses that API, add --accept %s"
-                                    .formatted(Plugins.LEGACY_ADAPTER, key, CUT_OFF)));
+                            "%s. If no script or application uses that API, add --accept %s"
+                                    .formatted(howToServeV1(), CUT_OFF)));
         }
         if (clients.isPresent() && overHttp.isEmpty()) {
             return CheckResult.ofNotes(
                     List.of(
                             CheckResult.CALLERS
-                                    + "Without the plugin %s, Nacos %s has no v1 or v2 HTTP API. No HTTP client is connected now, but scripts may use that API, and so do Java SDKs before 2.3 for persistent instances."
-                                            .formatted(Plugins.LEGACY_ADAPTER, to)));
+                                    + "Nacos %s has no v1 or v2 HTTP API. No HTTP client is connected now, but scripts may use that API, and so do Java SDKs before 2.3 for persistent instances. If yours do, %s."
+                                            .formatted(to, howToServeV1())));
         }
         String who =
                 clients.isEmpty()
                         ? "HTTP clients of 1.x, and the clients cannot be listed"
                         : String.join("; ", Client.describe(overHttp));
         String remedy =
-                "add the jar of %s to %s in the upgrade file, or move these applications to an SDK of 2.x. If they use only the v3 API, add --accept %s"
-                        .formatted(Plugins.LEGACY_ADAPTER, key, CUT_OFF);
+                "%s, or move these applications to an SDK of 2.x. If they use only the v3 API, add --accept %s"
+                        .formatted(howToServeV1(), CUT_OFF);
         return CheckResult.of(
                 new Finding("", CUT_OFF, "Nacos %s does not serve %s".formatted(to, who), remedy));
     }
@@ -67,34 +96,15 @@ public record TargetNeeds(MemberVersion from, MemberVersion to, List<String> plu
     public Optional<Finding> ofLdap(Extensions running) {
         String evidence =
                 "the servers authenticate with LDAP, and Nacos %s lacks the library %s. It would start, and refuse LDAP users"
-                        .formatted(to, LDAP_LIBRARY);
+                        .formatted(to, Plugins.LDAP_LIBRARY);
         return new Finding(
                         "",
                         "ldap-library",
                         evidence,
-                        "add that library's jar to %s in the upgrade file. If the target's own jar has it, add --accept ldap-library"
-                                .formatted(key))
+                        "add that library's jar to %s in the upgrade file".formatted(key))
                 .when(
                         running.usesLdap()
                                 && Trait.LACKS_LDAP_LIBRARY.test(to)
-                                && !Plugins.contains(plugins, LDAP_LIBRARY));
-    }
-
-    public Optional<Finding> ofAgents(Collection<ContentKey> content) {
-        boolean hasAgents =
-                content.stream()
-                        .flatMap(item -> item.config().stream())
-                        .anyMatch(config -> config.group().equals("agent"));
-        String evidence =
-                "the config group agent holds A2A agents, which Nacos %s hides by default"
-                        .formatted(to);
-        String remedy =
-                "set nacos.ai.a2a.compatibility.mode=AUTO on every server, so that the target"
-                        + " inherits it, and add --accept agents-hidden";
-        return new Finding("", "agents-hidden", evidence, remedy)
-                .when(
-                        hasAgents
-                                && Trait.HIDES_EARLIER_AGENTS.test(to)
-                                && !Trait.HIDES_EARLIER_AGENTS.test(from));
+                                && !Plugins.contains(plugins, Plugins.LDAP_LIBRARY));
     }
 }

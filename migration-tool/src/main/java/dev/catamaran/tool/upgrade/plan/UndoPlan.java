@@ -39,8 +39,8 @@ public final class UndoPlan {
                 && NacosReleases.locksOutEarlierServers(
                         NacosReleases.version(step.from()), NacosReleases.version(step.to()))) {
             return Optional.of(
-                    "once every server has run Nacos 3.x, they demand an identity that the earlier"
-                            + " release does not show");
+                    "once every server has run Nacos %s, they demand an identity that the earlier release does not show"
+                            .formatted(step.to()));
         }
         return obstacle(cluster, node, cluster.node(node).software())
                 .filter(why -> !cluster.node(node).runs(Software.NONE));

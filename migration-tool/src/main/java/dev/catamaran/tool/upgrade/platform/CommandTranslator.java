@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -91,6 +92,7 @@ public final class CommandTranslator implements Platform {
             case CHECK_NODE -> control.checkNode(request);
             case BACKUP_DATABASE -> control.dumpDatabase(request);
             case SCHEMA -> applySchema(request);
+            case CONVERT_CONFIGS, RETURN_CONFIGS -> convertConfigs(request, step);
             case PROVE_NACOS2 -> {
                 sampleReads();
                 control.prove(request);
@@ -178,7 +180,7 @@ public final class CommandTranslator implements Platform {
         MemberVersion target = NacosReleases.version(control.target());
         List<String> options =
                 new ArrayList<>(List.of("--to=" + NacosReleases.schemaVersion(target)));
-        if (Trait.NACOS_3.test(target)) {
+        if (Trait.NACOS_3.test(target) && !Trait.NACOS_3.test(request.from())) {
             options.add("--sync-copies");
         }
         if (NacosReleases.hasUnknownSchema(target)) {
@@ -195,11 +197,38 @@ public final class CommandTranslator implements Platform {
         control.applySchema(request, options);
     }
 
+    private void convertConfigs(Request request, Step step)
+            throws IOException, StepFailedException, InterruptedException {
+        // at the end of a roll, the servers of 3.x have served for some time
+        String earlier = step.kind() == Step.Kind.REBALANCE ? request.to() : earlier(request);
+        boolean returns = request.command() == CommandName.RETURN_CONFIGS;
+        control.convertConfigs(
+                request,
+                List.of(
+                        "--from=" + (returns ? request.to() : earlier),
+                        "--to=" + (returns ? earlier : request.to())));
+    }
+
+    /** A rollback of a job that has ended learns the earlier release from the node. */
+    private String earlier(Request request) throws IOException, InterruptedException {
+        return request.from().isEmpty()
+                ? control.savedRelease(request.address()).orElse("")
+                : request.from();
+    }
+
     private void change(Request request, DataChange change)
             throws IOException, StepFailedException, InterruptedException {
         List<String> options = new ArrayList<>();
         if (!request.to().isEmpty()) {
             options.add("--release=" + request.to());
+        }
+        if (Set.of(
+                        DataChange.SET_ASIDE,
+                        DataChange.RETURN_DERBY,
+                        DataChange.PACK_OLD,
+                        DataChange.PACK_NEW)
+                .contains(change)) {
+            options.add("--earlier=" + earlier(request));
         }
         Optional<Path> records = Optional.empty();
         if (change == DataChange.SET_ASIDE && context.file().replacement().isSingleServer()) {
@@ -218,9 +247,7 @@ public final class CommandTranslator implements Platform {
             control.savedSettings(request.address())
                     .flatMap(JavaTimeZone::of)
                     .ifPresent(zone -> options.add("--zone=" + zone));
-            if (change == DataChange.PACK_NEW) {
-                options.add("--earlier=" + control.savedRelease(request.address()).orElse(""));
-            }
+
             records =
                     switch (change) {
                         case SET_ASIDE, RETURN_PACKED ->

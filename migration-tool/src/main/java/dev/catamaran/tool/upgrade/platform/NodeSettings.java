@@ -137,7 +137,13 @@ public record NodeSettings(
         return new Extensions(
                 Optional.ofNullable(database).filter(name -> !name.matches("mysql|")),
                 "ldap".equals(authentication),
-                kept);
+                kept,
+                Plugins.contains(
+                        settings.stream()
+                                .filter(one -> one.source().equals(Plugins.SOURCE))
+                                .map(Setting::key)
+                                .toList(),
+                        Plugins.LEGACY_ADAPTER));
     }
 
     private static String describe(Setting setting) {

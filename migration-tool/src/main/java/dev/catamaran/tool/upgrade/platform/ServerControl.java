@@ -53,6 +53,10 @@ public interface ServerControl extends PlatformInspector {
     void applySchema(Request request, List<String> options)
             throws IOException, StepFailedException, InterruptedException;
 
+    /** Runs {@code catamaran schema convert} in the same way. The server may be stopped. */
+    void convertConfigs(Request request, List<String> options)
+            throws IOException, StepFailedException, InterruptedException;
+
     /** Starts the target with the node's settings, apart from the cluster, and tests it. */
     void prove(Request request) throws IOException, StepFailedException, InterruptedException;
 

@@ -3,6 +3,7 @@ package dev.catamaran.tool.upgrade.platform;
 import dev.catamaran.tool.companion.SettingsReport;
 import dev.catamaran.tool.live.Credentials;
 import dev.catamaran.tool.live.ServerAddress;
+import dev.catamaran.tool.live.nacos.SettingEffects;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.upgrade.callers.LoggedCall;
 import dev.catamaran.tool.upgrade.callers.ReadSample;
@@ -71,7 +72,12 @@ public class TrialClient {
     public Exercise begin(Member node, String contextPath, SettingsReport settings)
             throws IOException {
         boolean derby = Boolean.TRUE.equals(settings.derby());
-        Credentials login = settings.logins() ? admin : Credentials.NONE;
+        boolean needsLogin =
+                settings.logins()
+                        || (!admin.isNone()
+                                && SettingEffects.protectsAdminApi(
+                                        new ServerAddress("http://" + node, contextPath)));
+        Credentials login = needsLogin ? admin : Credentials.NONE;
         Credentials trialLogin =
                 derby && !settings.usesAuthenticationPlugin() ? Credentials.NONE : login;
         TrialComparison comparison =
@@ -81,7 +87,7 @@ public class TrialClient {
             comparison.content().get().requireReadable();
         }
         return trial -> {
-            TrialStart.exercise(trial, trialLogin, node);
+            TrialStart.exercise(trial, trialLogin, node, settings.logins());
             return comparison.requireIn(trial, trialLogin, false);
         };
     }

@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade.port;
 
+import dev.catamaran.tool.live.nacos.AiMigration;
 import dev.catamaran.tool.live.nacos.ConfigClient;
 import dev.catamaran.tool.model.config.ConfigKey;
 import dev.catamaran.tool.records.ExportHeader;
@@ -18,6 +19,9 @@ public interface ContentClient {
      * @param askForBeta which configs to ask for their beta, which takes one call each
      */
     Content read(String address, Predicate<ConfigKey> askForBeta) throws IOException;
+
+    /** Whether a server of 3.3 has ended that migration. */
+    boolean hasEnded(String address, AiMigration migration) throws IOException;
 
     /** A config with the MD5 of its stored content. */
     record StoredConfig(ConfigKey key, String md5) {}

@@ -59,6 +59,9 @@ class Offline extends Direct {
         JobProgress back =
                 withStepsBack(planning, upgrade, List.of(new Step(Kind.RETURN, 0, "", target)))
                         .with(Mark.NODE, cluster.nodes().get(0).address());
+        if (back.spec().from().isEmpty()) {
+            back = back.with(back.spec().withFrom(earlierRelease(planning, cluster)));
+        }
         if (planning.replacing().isEmpty()) {
             return back;
         }
@@ -79,6 +82,16 @@ class Offline extends Direct {
         return !planning.takesOver() && known.has(Mark.BASELINE) && justStarted
                 ? back.with(Mark.BASELINE, "yes")
                 : back;
+    }
+
+    /** Only for the plan's text, so a node that cannot tell it stops nothing. */
+    private static String earlierRelease(Planning planning, ClusterState cluster)
+            throws InterruptedException {
+        try {
+            return planning.platform().savedRelease(cluster.nodes().get(0).address()).orElse("");
+        } catch (IOException unknown) {
+            return "";
+        }
     }
 
     /**

@@ -3,6 +3,7 @@ package dev.catamaran.tool.upgrade.procedure;
 import static dev.catamaran.tool.upgrade.plan.Step.Property.RESTARTS;
 
 import dev.catamaran.tool.release.Strategy;
+import dev.catamaran.tool.release.Trait;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
 import dev.catamaran.tool.upgrade.job.JobProgress;
 import dev.catamaran.tool.upgrade.job.Mark;
@@ -85,6 +86,15 @@ record PlanText(Upgrade procedure, UpgradeFile file, JobProgress job) {
         List<String> lines =
                 new ArrayList<>(List.of("Plan: roll back to %s (steps: %s)".formatted(to, names)));
         lines.addAll(details(procedure, job.remaining(), hasRestarted()));
+        String later = job.spec().to();
+        if (Trait.NACOS_3.test(later) && !Trait.NACOS_3.test(release)) {
+            lines.add(
+                    "  Lost:     any MCP servers, agents, skills and prompts, since only Nacos 3"
+                            + " serves them");
+        } else if (Trait.MIGRATES_AI_REGISTRY.test(later)
+                && !Trait.MIGRATES_AI_REGISTRY.test(release)) {
+            lines.add("  Lost:     any change of an agent or a plugin's state since the upgrade");
+        }
         return lines;
     }
 

@@ -1,6 +1,8 @@
 package dev.catamaran.tool.upgrade.restart;
 
 import dev.catamaran.tool.live.nacos.ConfigClient;
+import dev.catamaran.tool.upgrade.file.CommandName;
+import dev.catamaran.tool.upgrade.job.RunningJob;
 import dev.catamaran.tool.upgrade.observer.Observer;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import dev.catamaran.tool.upgrade.plan.Software;
@@ -9,10 +11,17 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Copies the configs that Nacos 3.x has written to its default namespace to where 2.x reads them.
- */
+/** Takes the default namespace to where Nacos 3.x reads it, and back. */
 public final class DefaultNamespace {
+
+    /** Converts MySQL. Derby is converted with the copy of a server's data. */
+    static final Action CONVERT =
+            Action.unlessStarted(
+                    CommandName.CONVERT_CONFIGS.key(),
+                    restart -> restart.job().once(CommandName.CONVERT_CONFIGS, first(restart)));
+
+    static final Action RETURN =
+            Action.unlessStarted(CommandName.RETURN_CONFIGS.key(), DefaultNamespace::convertBack);
 
     /** Clients that leave Nacos 3.x must find its configs at once. Failures are retried later. */
     static final Action CARRY_BACK_AT_PEER =
@@ -53,6 +62,36 @@ public final class DefaultNamespace {
                     });
 
     private DefaultNamespace() {}
+
+    private static String first(Restart restart) {
+        return restart.observer().addresses().get(0);
+    }
+
+    /**
+     * The way back takes the rows of Nacos 3.x for the truth. Unless that has started, the journal
+     * cannot tell whether the conversion was committed, so it is repeated first.
+     */
+    private static void convertBack(Restart restart)
+            throws IOException, StepFailedException, InterruptedException {
+        RunningJob job = restart.job();
+        RestartFacts facts = restart.facts();
+        String node = first(restart);
+        if (facts.stopsAllServers() && !facts.has(RestartFacts.Condition.TARGET_STARTED)) {
+            if (facts.is(RestartFacts.Purpose.UNDO)
+                    && !job.hasBegun(CommandName.CONVERT_CONFIGS, node)) {
+                return;
+            }
+            try {
+                job.once(CommandName.CONVERT_CONFIGS, node);
+            } catch (StepFailedException failed) {
+                restart.warn("the configs are left as they are: " + failed.getMessage());
+                return;
+            }
+        }
+        if (!job.hasBegun(facts.coming().start(), restart.node())) {
+            job.once(CommandName.RETURN_CONFIGS, node);
+        }
+    }
 
     /** Why Nacos 3.x could not merge the two namespaces; see {@code namespaceConflicts}. */
     public static Optional<Finding> conflict(Observer observer, boolean synced) throws IOException {

@@ -78,6 +78,12 @@ final class RestartPlan {
         add(pauseExpiry(), Action.command(CommandName.BEFORE_NODE, Stage.STOPPED));
         addIf(leaves3x, DefaultNamespace.CARRY_BACK_AT_PEER);
         leave();
+        // Nacos 3.3 has not kept the rows of the empty tenant in step
+        addIf(
+                goesBack()
+                        && mayUseMysqlOn3x()
+                        && !Trait.MIGRATES_DEFAULT_NAMESPACE.test(step.to()),
+                DefaultNamespace.RETURN);
         changeData();
         start();
         addIf(upgradesToMember, MemberSnapshot.AWAIT_RECORDS, Readiness.AWAIT_SERVING);
@@ -264,6 +270,7 @@ final class RestartPlan {
         saveRecords();
         add(ServerProcess.stopOf(facts.leaving()));
         addIf(facts.is(UPGRADE), Action.command(CommandName.PREPARE_NEW, Stage.STOPPED));
+        convertConfigs();
         addIf(keepsTargetsWrites, SingleServerData.RETURN_DERBY);
         addIf(
                 facts.has(Condition.TARGET_STARTED),
@@ -280,6 +287,20 @@ final class RestartPlan {
         add(Readiness.AWAIT_READY, CatchUp.REFRESH_LISTS, EphemeralSnapshot.RESTORE_EDITS);
         addIf(!goesBack(), Readiness.REQUIRE_FINGERPRINT);
         settle();
+    }
+
+    private void convertConfigs() {
+        addIf(mayUseMysqlOn3x(), goesBack() ? DefaultNamespace.RETURN : DefaultNamespace.CONVERT);
+    }
+
+    /** The rollback of a job that has ended does not know the database. */
+    private boolean mayUseMysqlOn3x() {
+        return Trait.NACOS_3.test(step.to())
+                && !facts.is(Purpose.RESTART)
+                && (facts.has(Condition.MYSQL)
+                        || (step.kind() == Step.Kind.RETURN
+                                && facts.has(CONFIGS)
+                                && !facts.has(Condition.OTHER_DATABASE)));
     }
 
     private void saveRecords() {
@@ -325,6 +346,7 @@ final class RestartPlan {
         add(AllServers.STOP);
         addIf(facts.is(UPGRADE), ClusterTransfer.CONVERT);
         addIf(keepsTargetsWrites, ClusterTransfer.RETURN);
+        convertConfigs();
         addIf(goesBack(), AllServers.command(CommandName.PUT_BACK, Stage.STOPPED));
         add(AllServers.START, Readiness.AWAIT_SERVING);
         addIf(facts.has(CONFIGS) && !facts.is(UNDO), AllServers.ADOPT_HISTORY);
@@ -360,6 +382,12 @@ final class RestartPlan {
             addIf(
                     startsFirst3x && facts.has(Condition.OTHER_DATABASE),
                     DefaultNamespace.REQUIRE_MERGE);
+            // marks the copies, by which an undo then knows what Nacos 3.3 has deleted
+            addIf(
+                    step.kind() == Step.Kind.LAST_ROLL
+                            && mayUseMysqlOn3x()
+                            && !Trait.MIGRATES_DEFAULT_NAMESPACE.test(step.to()),
+                    DefaultNamespace.CONVERT);
         }
     }
 

@@ -1,6 +1,6 @@
 package dev.catamaran.tool.upgrade.restart;
 
-import dev.catamaran.tool.release.Trait;
+import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.gate.Gate;
 import dev.catamaran.tool.upgrade.job.Mark;
@@ -87,12 +87,14 @@ final class UndoGuard {
     }
 
     /**
-     * No rollback is possible once the peers have heard of the last Nacos 3.x, which can be before
-     * that server answers the driver.
+     * The peers lock earlier servers out once they have heard of the last later one, which can be
+     * before that answers the driver.
      */
     private static boolean peersHaveSeen(Observer observer, Step step, String node)
             throws StepFailedException, InterruptedException {
-        if (step.kind() != Step.Kind.LAST_ROLL || !step.crossesTo3x()) {
+        if (step.kind() != Step.Kind.LAST_ROLL
+                || !NacosReleases.locksOutEarlierServers(
+                        NacosReleases.version(step.from()), NacosReleases.version(step.to()))) {
             return false;
         }
         for (String peer : observer.state().runningBesides(Software.NACOS_3, node)) {
@@ -101,7 +103,8 @@ final class UndoGuard {
                             "the member list of " + peer,
                             Duration.ofSeconds(30),
                             () -> observer.cluster().swaps().listedRelease(peer, node));
-            if (Trait.NACOS_3.test(listed)) {
+            if (NacosReleases.is(
+                    listed, one -> one.compareTo(NacosReleases.version(step.to())) >= 0)) {
                 return true;
             }
         }

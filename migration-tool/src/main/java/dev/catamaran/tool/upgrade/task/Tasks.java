@@ -2,6 +2,7 @@ package dev.catamaran.tool.upgrade.task;
 
 import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.registry.reconcile.Difference;
+import dev.catamaran.tool.release.Trait;
 import dev.catamaran.tool.security.SecurityState;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.job.JobSpec;
@@ -32,6 +33,10 @@ public final class Tasks {
                     Kind.REBALANCE,
                     run -> {
                         run.begin();
+                        if (run.job().usesMysql() && Trait.NACOS_3.test(run.step().to())) {
+                            // no earlier server is left that shows the default namespace's history
+                            run.job().once(CommandName.CONVERT_CONFIGS, first(run));
+                        }
                         String moved = run.context().drain().rebalance();
                         return run.pass() + moved;
                     });
@@ -145,6 +150,8 @@ public final class Tasks {
         if (!run.file().replacement().isSingleServer()) {
             RaftSnapshots.takeAtEveryServer(run.observer(), run.job());
         }
+        Optional<String> migration = run.gate().content(run.step()).describeAiMigration(first(run));
+        migration.ifPresent(line -> run.timeline().record(Event.Kind.TO_DO, line));
         return compared;
     }
 

@@ -8,6 +8,8 @@ describe_process() {
         parent=$(awk '/^PPid:/ { print $2 }' "/proc/$parent/status")
         name=$(cat "/proc/$parent/comm" 2>/dev/null) || break
     done
+    # whatever has adopted a daemon, whose starter has ended, does not start it again
+    [ -e "/proc/$(awk '/^NSpgid:/ { print $2 }' "/proc/$1/status")" ] || name=init
     echo "pid=$1"
     echo "user=$(stat -c %U "/proc/$1")"
     echo "unit=$(unit_of "$1")"

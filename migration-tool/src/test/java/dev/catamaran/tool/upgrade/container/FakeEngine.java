@@ -196,6 +196,9 @@ final class FakeEngine implements FakePrograms.Program {
         return "";
     }
 
+    /** The command that has created the container of {@code schema convert}. */
+    private List<String> attached = List.of();
+
     private String docker(List<String> command, String input) throws IOException {
         return switch (command.get(1)) {
             case "context" -> "unix:///fake";
@@ -226,6 +229,10 @@ final class FakeEngine implements FakePrograms.Program {
             }
             case "compose" -> compose(command);
             case "run" -> runOnce(command, input);
+            case "create" -> {
+                attached = command;
+                yield "";
+            }
             default -> {
                 change(command);
                 yield "";
@@ -234,6 +241,12 @@ final class FakeEngine implements FakePrograms.Program {
     }
 
     private void change(List<String> command) throws IOException {
+        if (last(command).endsWith("-convert")) {
+            if (command.contains("--attach")) {
+                images.schema(attached);
+            }
+            return;
+        }
         switch (command.get(1)) {
             case "start" -> start(get(last(command)));
             case "stop" -> get(last(command)).pid = 0;

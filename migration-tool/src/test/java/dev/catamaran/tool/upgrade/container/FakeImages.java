@@ -124,6 +124,7 @@ public record FakeImages(ScenarioRun run, int port) {
                                         run.processes().databaseDigests()));
             }
             case "apply" -> run.processes().schemaApplied();
+            case "convert" -> run.processes().configsConverted(command);
             case "dump" -> requireSpace();
             default -> throw new AssertionError(command);
         }

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.catamaran.registry.v2.SnapshotArchive;
 import dev.catamaran.tool.derby.DerbyHomes;
 import dev.catamaran.tool.derby.DerbySnapshot;
-import dev.catamaran.tool.derby.DerbySnapshot.Reader;
 import dev.catamaran.tool.home.GoldenHomes;
 import dev.catamaran.tool.home.HomeRecords;
 import dev.catamaran.tool.jraftdisk.ConfigGroupFixture;
@@ -14,6 +13,7 @@ import dev.catamaran.tool.jraftdisk.ConfigGroupFixture.Sql;
 import dev.catamaran.tool.jraftdisk.GroupFolder;
 import dev.catamaran.tool.model.Refusal;
 import dev.catamaran.tool.records.RecordSet;
+import dev.catamaran.tool.schema.ConfigConversion;
 import dev.catamaran.tool.upgrade.plan.RecordChanges;
 import java.io.IOException;
 import java.io.InputStream;
@@ -37,13 +37,16 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ClusterDataTest {
 
+    private static final ConfigConversion UPGRADE = ConfigConversion.upgrade("", "2.5.5");
+    private static final ConfigConversion BACK = ConfigConversion.back("", "2.5.5");
+
     private static final List<String> VOTERS = List.of("10.0.0.1:7848", "10.0.0.2:7848");
     private static final String PUBLISH =
             "UPDATE config_info SET content = ?, gmt_modified = ? WHERE data_id = 'small'";
 
     @TempDir Path folder;
 
-    private Path pack(Path home, Reader next) throws IOException, Refusal {
+    private Path pack(Path home, ConfigConversion next) throws IOException, Refusal {
         Path archive = Files.createTempFile(folder, "packed", ".zip");
         try (OutputStream out = Files.newOutputStream(archive)) {
             new ClusterData(VOTERS, ZoneId.of("America/Lima"), next)
@@ -82,9 +85,9 @@ class ClusterDataTest {
     @Test
     void everyServerGetsTheWriteThatOnlyTheLongestLogHolds() throws Exception {
         List<Path> archives = new ArrayList<>();
-        archives.add(pack(server("first"), Reader.EARLIER));
-        archives.add(pack(server("first", "last"), Reader.EARLIER));
-        archives.add(pack(server(), Reader.EARLIER));
+        archives.add(pack(server("first"), BACK));
+        archives.add(pack(server("first", "last"), BACK));
+        archives.add(pack(server(), BACK));
         Path merged = folder.resolve("merged.zip");
 
         PackedGroups.merge(archives, true, merged);
@@ -125,8 +128,7 @@ class ClusterDataTest {
         Path home = DerbyHomes.create(folder.resolve("home"));
         new ConfigGroupFixture(home).snapshotOf(home).entry(new Sql("DROP TABLE users")).write();
 
-        assertThatThrownBy(() -> pack(home, Reader.LATER))
-                .hasMessageContaining("cannot be replayed");
+        assertThatThrownBy(() -> pack(home, UPGRADE)).hasMessageContaining("cannot be replayed");
     }
 
     @Test
@@ -138,8 +140,7 @@ class ClusterDataTest {
         Path oldLog =
                 Files.createDirectories(old.resolve("protocol/raft/naming_persistent_service"));
 
-        Set<String> instances =
-                PackedGroups.merge(List.of(pack(later, Reader.EARLIER)), true, merged);
+        Set<String> instances = PackedGroups.merge(List.of(pack(later, BACK)), true, merged);
         for (int run = 0; run < 2; run++) {
             try (InputStream in = Files.newInputStream(merged)) {
                 RecordReturn.ofCluster(in, old);
@@ -160,15 +161,14 @@ class ClusterDataTest {
         Path home = folder.resolve("home");
         ConfigGroupFixture.writeEmptyLog(home);
 
-        assertThatThrownBy(() -> pack(home, Reader.EARLIER))
+        assertThatThrownBy(() -> pack(home, BACK))
                 .isInstanceOf(Refusal.class)
                 .hasMessageContaining("has started empty");
     }
 
     @Test
     void aCutOffArchiveIsRefused() throws Exception {
-        byte[] whole =
-                Files.readAllBytes(pack(GoldenHomes.unpacked("2.4.1", folder), Reader.LATER));
+        byte[] whole = Files.readAllBytes(pack(GoldenHomes.unpacked("2.4.1", folder), UPGRADE));
         Path cut = Files.write(folder.resolve("cut.zip"), Arrays.copyOf(whole, whole.length / 2));
 
         assertThatThrownBy(() -> unpack(cut)).isInstanceOf(Refusal.class);

@@ -10,6 +10,7 @@ import dev.catamaran.tool.home.HomeInspector;
 import dev.catamaran.tool.home.HomeRecords;
 import dev.catamaran.tool.records.RecordSet;
 import dev.catamaran.tool.release.NacosReleases;
+import dev.catamaran.tool.schema.ConfigConversion;
 import dev.catamaran.tool.upgrade.plan.RecordChanges;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -74,7 +75,10 @@ class DataCopyTest {
         write(folder.resolve("old/derby-data/seg0/c1.dat"), "before");
         write(folder.resolve("later/derby-data/seg0/c1.dat"), "since");
         write(folder.resolve("later/derby-data/db.lck"), "lock");
-        DataCopy.returnDerby(folder.resolve("later"), folder.resolve("old"));
+        DataCopy.returnDerby(
+                folder.resolve("later"),
+                folder.resolve("old"),
+                ConfigConversion.back("2.2.3", "2.5.5"));
         assertThat(folder.resolve("old/derby-data/seg0/c1.dat")).hasContent("since");
         assertThat(folder.resolve("old/derby-data/db.lck")).doesNotExist();
         assertThat(folder.resolve("old/derby-data-before-1/seg0/c1.dat")).hasContent("before");

@@ -17,6 +17,7 @@ import dev.catamaran.tool.home.HomeInspection;
 import dev.catamaran.tool.home.HomeRecords;
 import dev.catamaran.tool.jraftdisk.GroupFolder;
 import dev.catamaran.tool.records.RecordSet;
+import dev.catamaran.tool.schema.ConfigConversion;
 import dev.catamaran.tool.upgrade.plan.RecordChanges;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -114,7 +115,12 @@ class RecordReturnTest {
     void aTargetThatNeverRanChangesNothing() throws Exception {
         writeOldFiles();
         Path converted = folder.resolve("converted");
-        StandaloneData.convert(folder.resolve("empty"), converted, 8848, () -> RecordSet.EMPTY);
+        StandaloneData.convert(
+                folder.resolve("empty"),
+                converted,
+                8848,
+                () -> RecordSet.EMPTY,
+                ConfigConversion.upgrade("", "2.5.5"));
 
         RecordReturn.run(converted, old);
 

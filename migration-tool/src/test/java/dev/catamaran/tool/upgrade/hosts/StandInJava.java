@@ -117,6 +117,10 @@ record StandInJava(SimulatedHost host, ScenarioRun run) {
                                                     "digests",
                                                     run.processes().databaseDigests())));
             case "schema dump" -> "echo dump >" + Bash.quoted(call.value("--out"));
+            case "schema convert" -> {
+                run.processes().configsConverted(call.arguments());
+                yield "true";
+            }
             case "schema apply" -> {
                 run.processes().schemaApplied();
                 yield "true";

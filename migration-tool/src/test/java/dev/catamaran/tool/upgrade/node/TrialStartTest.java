@@ -71,10 +71,13 @@ class TrialStartTest {
         try {
             ServerAddress address =
                     new ServerAddress("http://127.0.0.1:" + open.getAddress().getPort(), "/nacos");
-            TrialStart.exercise(address, Credentials.NONE, NODE);
+            TrialStart.exercise(address, Credentials.NONE, NODE, true);
             assertThat(config.get()).isEmpty();
 
-            assertThatThrownBy(() -> TrialStart.exercise(address, new Credentials("a", "b"), NODE))
+            assertThatThrownBy(
+                            () ->
+                                    TrialStart.exercise(
+                                            address, new Credentials("a", "b"), NODE, true))
                     .hasMessageContaining("anonymous read");
             assertThat(config.get()).isEmpty();
         } finally {
@@ -108,10 +111,10 @@ class TrialStartTest {
                     new ServerAddress(
                             "http://127.0.0.1:" + nacos3.getAddress().getPort(), "/nacos");
             v1Status.set(404);
-            TrialStart.exercise(address, Credentials.NONE, NODE);
+            TrialStart.exercise(address, Credentials.NONE, NODE, true);
 
             v1Status.set(500);
-            assertThatThrownBy(() -> TrialStart.exercise(address, Credentials.NONE, NODE))
+            assertThatThrownBy(() -> TrialStart.exercise(address, Credentials.NONE, NODE, true))
                     .hasMessageContaining("legacy adapter");
             assertThat(config.get()).isEmpty();
         } finally {

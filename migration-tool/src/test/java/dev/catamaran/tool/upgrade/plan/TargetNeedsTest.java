@@ -3,8 +3,8 @@ package dev.catamaran.tool.upgrade.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.catamaran.tool.companion.Plugins;
-import dev.catamaran.tool.model.config.ContentKey;
 import dev.catamaran.tool.release.NacosReleases;
+import dev.catamaran.tool.release.Trait;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class TargetNeedsTest {
     private static TargetNeeds needs(String from, String to, String... plugins) {
         return new TargetNeeds(
-                NacosReleases.version(from),
+                !Trait.LACKS_V1_API.test(from),
                 NacosReleases.version(to),
                 List.of(plugins),
                 "plugins");
@@ -65,7 +65,7 @@ class TargetNeedsTest {
 
     @Test
     void ldapNeedsItsLibraryFrom322On() {
-        Extensions ldap = new Extensions(Optional.empty(), true, List.of());
+        Extensions ldap = new Extensions(Optional.empty(), true, List.of(), false);
         assertThat(needs("2.5.2", "3.2.2").ofLdap(ldap)).isPresent();
         assertThat(needs("2.5.2", "3.2.2", "plugins/spring-ldap-core-3.2.4.jar").ofLdap(ldap))
                 .isEmpty();
@@ -74,14 +74,19 @@ class TargetNeedsTest {
     }
 
     @Test
-    void agentsBlockTheUpgradeTo33() {
-        List<ContentKey> agents =
-                List.of(
-                        ContentKey.of(
-                                ContentKey.Type.CONFIG, List.of("public", "agent", "planner")));
-        assertThat(needs("3.2.2", "3.3.1").ofAgents(agents)).isPresent();
-        assertThat(needs("3.2.2", "3.3.1").ofAgents(List.of())).isEmpty();
-        assertThat(needs("3.1.1", "3.2.2").ofAgents(agents)).isEmpty();
+    void theAdapterNeitherFits33NorServesItsClients() {
+        TargetNeeds needs = needs("2.5.5", "3.3.2", "plugins/nacos-api-legacy-adapter-3.2.0.jar");
+
+        assertThat(needs.ofAdapter()).isPresent();
+        assertThat(needs.ofClients(Optional.empty(), Optional.empty(), true).findings())
+                .singleElement()
+                .extracting(Finding::text)
+                .asString()
+                .contains("no further than 3.2.4");
+        assertThat(
+                        needs("2.5.5", "3.2.4", "plugins/nacos-api-legacy-adapter-3.2.0.jar")
+                                .ofAdapter())
+                .isEmpty();
     }
 
     @ParameterizedTest
