@@ -72,7 +72,7 @@ public record Fingerprint(Map<String, String> probes) {
     public List<String> deviations(String address, Fingerprint now, Set<String> accepted) {
         List<String> deviations = new ArrayList<>();
         for (String probe : new TreeSet<>(probes.keySet())) {
-            String before = probes.get(probe);
+            String before = probes.getOrDefault(probe, "");
             String outcome =
                     now.probes.getOrDefault(
                             probe, probe.startsWith(SettingEffects.PREFIX) ? before : "unknown");
