@@ -135,6 +135,8 @@
               </includes>
               <excludedGroups>alone,${it.excluded}</excludedGroups>
               <forkCount>${it.forks}</forkCount>
+              <!-- the longest, DirectUpgradeIT, must not begin last -->
+              <runOrder>reversealphabetical</runOrder>
               <reportsDirectory>${project.build.directory}/compatibility/junit</reportsDirectory>
               <systemPropertyVariables>
                 <catamaran.root>${maven.multiModuleProjectDirectory}</catamaran.root>

@@ -12,6 +12,7 @@ import dev.catamaran.tool.release.UpgradePolicy.Obstacle;
 import dev.catamaran.tool.release.UpgradePolicy.Run;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The ways that {@code catamaran upgrade} drives, as {@link UpgradePolicy} decides them. */
@@ -86,16 +87,20 @@ final class DriverWays {
             risks.add(
                     "with embedded storage this way is closed: say --storage embedded or external");
         }
-        UpgradePolicy.untested(strategy, s.to())
+        untested(s, strategy)
                 .ifPresent(untested -> risks.add(untested.reason() + ": " + untested.remedy()));
         return risks;
     }
 
+    /** The last job of a route may have another strategy than the first. */
+    private static Optional<UpgradePolicy.Obstacle> untested(Situation s, Strategy first) {
+        List<Run> route = UpgradePolicy.route(first, s.from(), s.to());
+        return UpgradePolicy.untested(route.get(route.size() - 1).strategy(), s.to());
+    }
+
     private static String upgrade(Situation s, Strategy strategy) {
         return "catamaran upgrade upgrade.yaml"
-                + UpgradePolicy.untested(strategy, s.to())
-                        .map(untested -> " --accept " + untested.id())
-                        .orElse("");
+                + untested(s, strategy).map(untested -> " --accept " + untested.id()).orElse("");
     }
 
     private static List<String> commands(Situation s, List<Run> route, String options) {

@@ -78,7 +78,7 @@ public record SecurityState(
         return holes;
     }
 
-    /** The summary's lines: what a job has closed, and what is still open with its remedy. */
+    /** The summary's lines: what a job has closed, and what is open with its remedy. */
     public List<String> summaryLines(Optional<SecurityState> before) {
         Map<String, String> open = holes();
         List<String> closed =
@@ -88,9 +88,7 @@ public record SecurityState(
         if (!closed.isEmpty()) {
             lines.add("Security:  closed: %s.".formatted(String.join("; ", closed)));
         }
-        Set<String> earlier = before.map(SecurityState::holes).orElse(open).keySet();
         open.keySet().stream()
-                .filter(earlier::contains)
                 .collect(
                         Collectors.groupingBy(
                                 title -> open.getOrDefault(title, ""),
@@ -99,16 +97,8 @@ public record SecurityState(
                 .forEach(
                         (remedy, titles) ->
                                 lines.add(
-                                        "Security:  still open: %s. To close: %s."
+                                        "Security:  open: %s. To close: %s."
                                                 .formatted(titles, remedy)));
-        open.forEach(
-                (title, remedy) -> {
-                    if (!earlier.contains(title)) {
-                        lines.add(
-                                "Security:  opened by this job: %s. To close: %s."
-                                        .formatted(title, remedy));
-                    }
-                });
         if (open.isEmpty()) {
             lines.add("Security:  none of the holes that Catamaran knows is open.");
         }

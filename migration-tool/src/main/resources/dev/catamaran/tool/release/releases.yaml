@@ -62,7 +62,7 @@ releases:
   - patches: 3.3.0 3.3.1 3.3.2
     from: {rolling: 3.0.0, single: 1.3.0, offline: 1.3.0}
     supported: 3.3.2
-    untested: rolling offline
+    untested: offline
     tested: 3.3.2
 
 # The releases that have each trait, by the source of their tags. The enum Trait explains them.

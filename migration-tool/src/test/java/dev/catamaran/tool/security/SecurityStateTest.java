@@ -66,14 +66,14 @@ class SecurityStateTest {
                         lesser ->
                                 assertThat(lesser)
                                         .contains(
-                                                "still open: tomcat-and-jackson",
+                                                "open: tomcat-and-jackson",
                                                 "open-raft-port",
                                                 "upgrade to Nacos 3.3.2")
                                         .doesNotContain("raft-deserialization"),
                         open ->
                                 assertThat(open)
                                         .contains(
-                                                "still open: a published token secret; a published"
+                                                "open: a published token secret; a published"
                                                         + " server identity",
                                                 "catamaran upgrade secure"));
     }

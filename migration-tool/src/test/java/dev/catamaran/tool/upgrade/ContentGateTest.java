@@ -37,7 +37,7 @@ class ContentGateTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = {"CONFIG", "BETA", "NAMESPACE", "USER", "ROLE", "PERMISSION"})
     void aLossFailsTheGateByNameUntilItIsRestored(ContentKey.Type type) {
         for (Simulation job : List.of(run, new Simulation(1))) {
             pause(job);
@@ -59,6 +59,35 @@ class ContentGateTest {
                             "2 configs, 1 beta, 1 namespace, 1 user, 1 role, 1 permission were"
                                     + " compared");
         }
+    }
+
+    @Test
+    void aLostAiResourceFailsTheGateOfASingleServer() {
+        Simulation single = SwapTest.single(1);
+        ContentKey skill = SimulatedContent.example(ContentKey.Type.SKILL);
+        single.cluster.content.items.put(skill, "");
+        pause(single);
+        single.cluster.content.items.remove(skill);
+
+        assertThat(single.upgrade().message()).contains("skill shop is missing");
+    }
+
+    @Test
+    void ordinaryWritesToTheAiRegistryDoNotStopARoll() {
+        ContentKey skill = SimulatedContent.example(ContentKey.Type.SKILL);
+        ContentKey file =
+                ContentKey.of(
+                        ContentKey.Type.CONFIG, List.of("", "skill_shop__0.0.1", "skill.json"));
+        ContentKey lease =
+                ContentKey.of(
+                        ContentKey.Type.CONFIG,
+                        List.of("_nacos_internal_", "nacos_internal", "lease"));
+        database.items.putAll(Map.of(skill, "", file, "first", lease, "first"));
+        pause(run);
+        database.items.keySet().removeAll(List.of(skill, file));
+        database.items.put(lease, "second");
+
+        assertThat(run.upgrade().outcome()).isEqualTo(Outcome.UPGRADED);
     }
 
     @Test

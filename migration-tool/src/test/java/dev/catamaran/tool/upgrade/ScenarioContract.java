@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.catamaran.tool.home.HomeCopy;
 import dev.catamaran.tool.release.Strategy;
+import dev.catamaran.tool.release.Trait;
 import dev.catamaran.tool.upgrade.Faults.Point;
 import dev.catamaran.tool.upgrade.Scenario.Direction;
 import dev.catamaran.tool.upgrade.Scenario.Option;
@@ -22,11 +23,13 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -93,9 +96,37 @@ public abstract class ScenarioContract {
 
     @TestFactory
     protected Stream<DynamicTest> scenarios() throws IOException {
-        return rows().stream()
-                .filter(row -> isSelected("row", row))
-                .map(row -> DynamicTest.dynamicTest(row.toString(), () -> survivesFaults(row)));
+        return (isQuickRun() ? withoutRepetitions(rows()) : rows())
+                .stream()
+                        .filter(row -> isSelected("row", row))
+                        .map(
+                                row ->
+                                        DynamicTest.dynamicTest(
+                                                row.toString(), () -> survivesFaults(row)));
+    }
+
+    protected static boolean isQuickRun() {
+        return !Boolean.getBoolean("catamaran.full")
+                && System.getProperty("scenario.sample") == null
+                && System.getProperty("scenario.row") == null;
+    }
+
+    /** An undo ends with a whole upgrade, and most rows differ from another only in a patch. */
+    private static List<Scenario> withoutRepetitions(List<Scenario> rows) {
+        Function<Scenario, List<Object>> kind =
+                row ->
+                        List.of(
+                                row.way(),
+                                row.options(),
+                                Trait.NACOS_3.test(row.to()),
+                                Trait.MIGRATES_AI_REGISTRY.test(row.to()));
+        Set<List<Object>> seen = new HashSet<>();
+        rows.stream()
+                .filter(row -> row.direction() == Direction.UNDO)
+                .forEach(row -> seen.add(List.of(kind.apply(row), Direction.FORWARD)));
+        return rows.stream()
+                .filter(row -> seen.add(List.of(kind.apply(row), row.direction())))
+                .toList();
     }
 
     /** Replays a fault that once exposed a bug, whatever the sample holds. */

@@ -1,10 +1,10 @@
 package dev.catamaran.tool.upgrade;
 
-import dev.catamaran.tool.live.nacos.AiMigration;
 import dev.catamaran.tool.live.nacos.ConfigClient;
 import dev.catamaran.tool.model.config.ConfigKey;
 import dev.catamaran.tool.model.config.ContentKey;
 import dev.catamaran.tool.records.ExportHeader;
+import dev.catamaran.tool.schema.AiMigration;
 import dev.catamaran.tool.upgrade.plan.Content;
 import dev.catamaran.tool.upgrade.port.ContentClient;
 import dev.catamaran.tool.upgrade.port.ContentClient.StoredConfig;
@@ -49,7 +49,9 @@ final class SimulatedContent implements ContentClient {
     SimulatedContent(SimulatedCluster cluster) {
         this.cluster = cluster;
         for (ContentKey.Type type : ContentKey.Type.values()) {
-            items.put(example(type), "");
+            if (!type.isAi()) {
+                items.put(example(type), "");
+            }
         }
         publish(CONFIG, "first");
     }

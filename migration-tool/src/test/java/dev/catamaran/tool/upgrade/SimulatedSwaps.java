@@ -226,6 +226,7 @@ final class SimulatedSwaps implements SwapClient {
                     cluster.launch(machine, software(machine.version));
                 }
             }
+            case CONVERT_CONFIGS, RETURN_CONFIGS -> cluster.machines.forEach(cluster::stopped);
             default -> throw new AssertionError(name);
         }
     }
@@ -258,6 +259,9 @@ final class SimulatedSwaps implements SwapClient {
                 }
             }
             case RETURN_DERBY -> cluster.stopped(machine);
+            case CONVERT_CONFIGS, RETURN_CONFIGS -> {
+                // the simulated content has one default namespace for all releases
+            }
             case RETURN_RECORDS -> {
                 if (home != null && filesHoldRecords) {
                     homes.put(

@@ -353,7 +353,14 @@ class SwapTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1.4.2, 3.0.3", "2.5.1, 3.1.2", "3.0.3, 3.1.0", "2.5.1, 2.5.5"})
+    @CsvSource({
+        "1.4.2, 3.0.3",
+        "2.5.1, 3.1.2",
+        "3.0.3, 3.1.0",
+        "2.5.1, 2.5.5",
+        "1.4.8, 3.3.2",
+        "3.2.4, 3.3.2"
+    })
     void aSingleServerGoesStraightToALaterReleaseAndBack(String from, String to) {
         Simulation simulation = single(1);
         simulation.cluster.swaps.begin(from, to);

@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.hc.client5.http.classic.methods.HttpUriRequestBase;
 import org.apache.hc.client5.http.config.ConnectionConfig;
 import org.apache.hc.client5.http.config.RequestConfig;
@@ -63,6 +65,8 @@ public final class NacosApi implements AutoCloseable {
     /** A member can restart within the default 2 s, and its old connections are then dead. */
     private static final TimeValue RECHECK_AFTER = TimeValue.ofMilliseconds(500);
 
+    private boolean followsV3;
+
     private final String address;
     private final CloseableHttpClient http;
     private volatile Map<String, String> credentials = Map.of();
@@ -88,6 +92,15 @@ public final class NacosApi implements AutoCloseable {
                         .disableAutomaticRetries()
                         .disableCookieManagement()
                         .build();
+    }
+
+    /**
+     * Has this client observe a cluster on its way to Nacos 3.3. The driver ignores its calls, and
+     * it repeats a call in the v3 API where the v1 API is gone.
+     */
+    public NacosApi followingV3() {
+        followsV3 = true;
+        return this;
     }
 
     public String address() {
@@ -152,6 +165,30 @@ public final class NacosApi implements AutoCloseable {
      * @throws IOException if no answer came: it may have been done all the same
      */
     public Reply send(
+            String method, String path, Map<String, String> parameters, Map<String, String> headers)
+            throws IOException {
+        if (!followsV3) {
+            return sendOnce(method, path, parameters, headers);
+        }
+        Map<String, String> marked = new HashMap<>(headers);
+        marked.put("User-Agent", "Catamaran-Test");
+        Reply reply = sendOnce(method, path, parameters, marked);
+        // only the answer to an unknown route names its path
+        Optional<V3Call> moved =
+                V3Call.of(method, path, parameters)
+                        .filter(any -> reply.status() == 404 && reply.text().contains(path));
+        return moved.isEmpty()
+                ? reply
+                : moved.get()
+                        .asOld(
+                                sendOnce(
+                                        method,
+                                        moved.get().path(),
+                                        moved.get().parameters(),
+                                        marked));
+    }
+
+    private Reply sendOnce(
             String method, String path, Map<String, String> parameters, Map<String, String> headers)
             throws IOException {
         HttpUriRequestBase request = new HttpUriRequestBase(method, uri(path, parameters));

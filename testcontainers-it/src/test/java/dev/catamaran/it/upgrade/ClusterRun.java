@@ -96,7 +96,7 @@ abstract class ClusterRun {
 
     /** The jars that a release needs for this row's applications and database. */
     final List<Path> plugins(String release) throws IOException {
-        if (Trait.LACKS_V1_API.test(release)) {
+        if (Trait.LACKS_V1_API.test(release) && !Trait.LACKS_ADAPTER.test(release)) {
             return Supplies.plugins("legacy-adapter");
         }
         return row.has(Postgres.OPTION) ? Supplies.plugins("postgresql-" + release) : List.of();
@@ -309,6 +309,10 @@ abstract class ClusterRun {
         List<String> command = new ArrayList<>(List.of(words));
         if (row.has(Postgres.OPTION)) {
             command.add("--accept=database-backup");
+        }
+        if (row.isGrpcOnly() && row.isRolling()) {
+            // the access logs of a new cluster do not show three days
+            command.add("--accept=clients-cut-off");
         }
         if (row.has("argo")) {
             command.add("--accept=gitops");

@@ -3,6 +3,7 @@ package dev.catamaran.it.upgrade;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
+import dev.catamaran.it.server.NacosApi;
 import dev.catamaran.it.server.NacosApi.Reply;
 import java.io.IOException;
 import java.io.InputStream;
@@ -120,9 +121,18 @@ final class Probes {
     }
 
     /** As the Java client does, sends a config in a form and everything else in the query. */
-    private static Reply call(
+    private Reply call(
             String server, String method, String path, Map<String, String> values, String token)
             throws IOException {
+        if (row.isGrpcOnly()) {
+            try (NacosApi api = row.observer(server)) {
+                return api.send(
+                        method,
+                        path,
+                        values,
+                        token.isEmpty() ? Map.of() : Map.of("Authorization", "Bearer " + token));
+            }
+        }
         String encoded =
                 values.entrySet().stream()
                         .map(one -> one.getKey() + "=" + URLEncoder.encode(one.getValue(), UTF_8))

@@ -3,6 +3,8 @@ package dev.catamaran.it.upgrade;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.catamaran.it.report.UpgradePlatform;
+import dev.catamaran.it.server.NacosApi;
+import dev.catamaran.tool.release.Trait;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -141,7 +143,21 @@ public record Scenario(
 
     /** How many instances the HTTP provider keeps registered. */
     int steadyInstances() {
+        if (isGrpcOnly()) {
+            // a gRPC client has one instance in a service
+            return Workload.SERVICES.size();
+        }
         return has("small") ? 7 : Workload.STEADY_INSTANCES;
+    }
+
+    /** Whether the last release serves no SDK of 1.x, so that all applications have one of 2.x. */
+    boolean isGrpcOnly() {
+        return Trait.LACKS_ADAPTER.test(last());
+    }
+
+    NacosApi observer(String server) {
+        NacosApi api = new NacosApi(server);
+        return isGrpcOnly() ? api.followingV3() : api;
     }
 
     boolean hasLogins() {

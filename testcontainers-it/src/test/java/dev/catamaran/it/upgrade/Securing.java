@@ -63,7 +63,7 @@ final class Securing {
                                         "(Secured|Security|To do):.*|.*disabled for at most.*"))
                 .forEach(run::note);
         run.note("securing took %d s".formatted((System.currentTimeMillis() - from) / 1000));
-        run.softly.assertThat(output).doesNotContain("still open: a published");
+        run.softly.assertThat(output).doesNotContain("Security:  open: a published");
         assertOldCredentialsAreRefused();
         run.softly
                 .assertThat(doctor())

@@ -99,8 +99,8 @@ final class Workload {
 
     private final Recorder clock = new Recorder();
     private final PrintWriter observations;
-    private final List<NacosApi> servers = SERVERS.stream().map(NacosApi::new).toList();
-    private final List<NacosApi> endpoints = ENDPOINTS.stream().map(NacosApi::new).toList();
+    private final List<NacosApi> servers;
+    private final List<NacosApi> endpoints;
     private Probes probes;
     private final NacosClient provider;
     private final NacosClient consumer;
@@ -162,6 +162,8 @@ final class Workload {
     private Workload(Path folder, Scenario row, PrintWriter observations) throws IOException {
         this.observations = observations;
         this.row = row;
+        servers = SERVERS.stream().map(row::observer).toList();
+        endpoints = ENDPOINTS.stream().map(row::observer).toList();
         heavy = row.has("heavy");
         small = row.has("small");
         writePause = Duration.ofMillis(small ? SMALL_WRITE_PAUSE_MS : heavy ? 500 : 2_000);
@@ -172,7 +174,7 @@ final class Workload {
         logIn();
         this.folder = folder;
         login = logins ? Logins.clientSettings(Logins.APPLICATION) : Map.of();
-        String version = CLIENT_1;
+        String version = row.isGrpcOnly() ? CLIENT_2 : CLIENT_1;
         provider = NacosClient.connect(version, ENDPOINTS, folder.resolve("naming"), login);
         // Servers push to this address; the client's default is outside the namespace.
         System.setProperty("com.alibaba.nacos.client.naming.local.ip", IP);
@@ -225,7 +227,7 @@ final class Workload {
         }
         lastSample = clock.now();
         background.repeat(Duration.ofMillis(250), this::sampleConsumer);
-        if (!small) {
+        if (!small && !row.isGrpcOnly()) {
             deploy(background, Observation.HTTP, List.of(provider));
         }
         background.repeat(CHANGE_PAUSE, this::publish);
@@ -376,7 +378,7 @@ final class Workload {
                             GrpcApplications.SERVICES.get(n),
                             "127.17.0." + n,
                             GrpcApplications.steadyIp(n, n));
-            ofHttp.apply(provider, servers.get(0));
+            ofHttp.apply(row.isGrpcOnly() ? grpc.newClient() : provider, servers.get(0));
             ofGrpc.apply(grpc.newClient(), servers.get(0));
             edits.addAll(List.of(ofHttp, ofGrpc));
         }

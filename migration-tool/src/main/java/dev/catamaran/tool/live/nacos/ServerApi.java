@@ -81,7 +81,8 @@ public record ServerApi(Transport transport, ServerKind kind) {
         return kind.isV3() ? get(pathOf3x).jsonIfOk().path("data") : get(path).jsonIfOk();
     }
 
-    JsonNode stateFields() throws IOException {
+    /** All that it says about its modules. */
+    public JsonNode stateFields() throws IOException {
         return content(STATE, STATE_V3);
     }
 

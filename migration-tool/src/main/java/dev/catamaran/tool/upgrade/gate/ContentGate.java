@@ -1,10 +1,10 @@
 package dev.catamaran.tool.upgrade.gate;
 
-import dev.catamaran.tool.live.nacos.AiMigration;
 import dev.catamaran.tool.live.nacos.ConfigClient;
 import dev.catamaran.tool.model.config.ConfigKey;
 import dev.catamaran.tool.model.config.ContentKey;
 import dev.catamaran.tool.release.Trait;
+import dev.catamaran.tool.schema.AiMigration;
 import dev.catamaran.tool.schema.ConfigConversion;
 import dev.catamaran.tool.upgrade.job.JobProgress;
 import dev.catamaran.tool.upgrade.job.JobProgress.StepResult;

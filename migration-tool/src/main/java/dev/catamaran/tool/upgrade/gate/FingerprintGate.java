@@ -1,7 +1,7 @@
 package dev.catamaran.tool.upgrade.gate;
 
 import dev.catamaran.judgement.MemberVersion;
-import dev.catamaran.tool.live.nacos.SettingEffects;
+import dev.catamaran.tool.companion.SettingEffects;
 import dev.catamaran.tool.release.Trait;
 import dev.catamaran.tool.upgrade.job.Mark;
 import dev.catamaran.tool.upgrade.job.RunningJob;

@@ -2,6 +2,7 @@ package dev.catamaran.tool.upgrade.live;
 
 import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.registry.records.ServiceKey;
+import dev.catamaran.tool.companion.SettingEffects;
 import dev.catamaran.tool.live.nacos.ConfigClient;
 import dev.catamaran.tool.live.nacos.Instances;
 import dev.catamaran.tool.live.nacos.LiveServer;
@@ -10,7 +11,6 @@ import dev.catamaran.tool.live.nacos.ServerApi;
 import dev.catamaran.tool.live.nacos.ServerCall;
 import dev.catamaran.tool.live.nacos.ServerKind;
 import dev.catamaran.tool.live.nacos.ServerReply;
-import dev.catamaran.tool.live.nacos.SettingEffects;
 import dev.catamaran.tool.upgrade.plan.Fingerprint;
 import dev.catamaran.tool.upgrade.port.Canary;
 import java.io.IOException;

@@ -2,7 +2,6 @@ package dev.catamaran.tool.upgrade.live;
 
 import dev.catamaran.tool.config.ConfigBackup;
 import dev.catamaran.tool.live.Parallel;
-import dev.catamaran.tool.live.nacos.AiMigration;
 import dev.catamaran.tool.live.nacos.ConfigClient;
 import dev.catamaran.tool.live.nacos.ConfigPages;
 import dev.catamaran.tool.live.nacos.ContentLists;
@@ -10,6 +9,7 @@ import dev.catamaran.tool.model.config.ConfigKey;
 import dev.catamaran.tool.model.config.ContentKey;
 import dev.catamaran.tool.model.config.Release;
 import dev.catamaran.tool.records.ExportHeader;
+import dev.catamaran.tool.schema.AiMigration;
 import dev.catamaran.tool.upgrade.plan.Content;
 import dev.catamaran.tool.upgrade.port.Canary;
 import dev.catamaran.tool.upgrade.port.ContentClient;

@@ -1,6 +1,6 @@
 package dev.catamaran.tool.upgrade.plan;
 
-import dev.catamaran.tool.live.nacos.SettingEffects;
+import dev.catamaran.tool.companion.SettingEffects;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

@@ -1,9 +1,9 @@
 package dev.catamaran.tool.upgrade.platform;
 
+import dev.catamaran.tool.companion.SettingEffects;
 import dev.catamaran.tool.companion.SettingsReport;
 import dev.catamaran.tool.live.Credentials;
 import dev.catamaran.tool.live.ServerAddress;
-import dev.catamaran.tool.live.nacos.SettingEffects;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.upgrade.callers.LoggedCall;
 import dev.catamaran.tool.upgrade.callers.ReadSample;

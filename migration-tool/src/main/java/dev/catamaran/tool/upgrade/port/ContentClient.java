@@ -1,9 +1,9 @@
 package dev.catamaran.tool.upgrade.port;
 
-import dev.catamaran.tool.live.nacos.AiMigration;
 import dev.catamaran.tool.live.nacos.ConfigClient;
 import dev.catamaran.tool.model.config.ConfigKey;
 import dev.catamaran.tool.records.ExportHeader;
+import dev.catamaran.tool.schema.AiMigration;
 import dev.catamaran.tool.upgrade.plan.Content;
 import java.io.IOException;
 import java.nio.file.Path;

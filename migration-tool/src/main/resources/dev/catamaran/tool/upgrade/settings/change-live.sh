@@ -53,14 +53,13 @@ processes_named() {
 }
 
 reload_with() {
-    local checksum modified seconds logged accessed result=UNCONFIRMED
+    local checksum modified seconds logged accessed=0 result=UNCONFIRMED
     checksum=$(sha256sum <"$file")
     modified=$(stat -c %y "$file") seconds=$(stat -c %Y "$file")
     logged=$(stat -Lc %s logs/nacos.log 2>/dev/null) || logged=0
     # Nacos 1.x logs no reload, and nor does 3.x at the level that hides its secrets. But every release
     # reads the file, which changes its access time unless the file system is mounted with noatime.
-    touch -ad @0 "$file" 2>/dev/null || true
-    accessed=$(stat -c %X "$file")
+    touch -ad @0 "$file" 2>/dev/null || accessed=$(stat -c %X "$file")
     # One write, so that Nacos reads no half line. The empty line ends an unfinished last one.
     if printf '\n\n# catamaran: temporary\n%s\n' "$1" | dd bs=4k iflag=fullblock status=none >>"$file"; then
         for _ in {1..30}; do

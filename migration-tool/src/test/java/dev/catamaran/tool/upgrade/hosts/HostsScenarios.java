@@ -84,11 +84,6 @@ abstract class HostsScenarios extends ScenarioContract {
     /** The direction that the offline row takes in a quick run. It includes a whole upgrade. */
     protected abstract String quickOfflineDirection();
 
-    private static boolean isQuickRun() {
-        return !Boolean.getBoolean("catamaran.full")
-                && System.getProperty("scenario.sample") == null;
-    }
-
     private DynamicTest start(DynamicTest row) {
         Future<?> result = threads.submit(() -> Assertions.assertDoesNotThrow(row.getExecutable()));
         return DynamicTest.dynamicTest(row.getDisplayName(), result::get);

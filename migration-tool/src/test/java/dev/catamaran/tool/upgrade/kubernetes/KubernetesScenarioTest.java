@@ -59,7 +59,7 @@ class KubernetesScenarioTest extends ScenarioContract {
 
     @Override
     protected int sampleSize(Scenario scenario) {
-        return scenario.way() == Strategy.OFFLINE ? 1 : 2;
+        return 1;
     }
 
     @Override

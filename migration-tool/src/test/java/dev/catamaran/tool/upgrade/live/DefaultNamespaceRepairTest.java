@@ -43,6 +43,7 @@ class DefaultNamespaceRepairTest {
     @CsvSource({
         "3.0.3, legacy=earlier public=imported, , imported",
         "3.0.3, copy=stale legacy=later, , later",
+        "3.3.2, legacy=earlier public=imported, , earlier",
         "2.2.3, legacy=earlier public=imported, , imported",
         "2.5.2, legacy=earlier public=imported, , imported",
         "2.2.3, public=imported, , imported",
@@ -163,6 +164,9 @@ class DefaultNamespaceRepairTest {
     }
 
     private Optional<Object> answer(HttpExchange call, String release) throws IOException {
+        if (call.getRequestURI().getPath().endsWith("/core/state")) {
+            return Optional.of(Map.of("version", release));
+        }
         Map<String, String> form = new HashMap<>();
         String sent =
                 call.getRequestURI().getRawQuery()

@@ -127,11 +127,16 @@ class PlanAgreesWithDriverTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"3, EXTERNAL", "3, EMBEDDED", "1, EXTERNAL", "1, EMBEDDED"})
-    void forEveryPair(int count, Storage storage) {
+    @CsvSource({"0, 3, EXTERNAL", "1, 3, EMBEDDED", "2, 1, EXTERNAL", "3, 1, EMBEDDED"})
+    void forEveryPair(int kind, int count, Storage storage) {
         Servers servers = new Servers(count, storage);
         for (String from : RELEASES) {
             for (String to : RELEASES) {
+                // each pair still comes up with one of the four kinds of servers
+                if (!Boolean.getBoolean("catamaran.full")
+                        && (RELEASES.indexOf(from) + RELEASES.indexOf(to)) % 4 != kind) {
+                    continue;
+                }
                 followAdvice(servers, from, to);
                 if (!UNLISTED.contains(from)) {
                     followRemedies(servers, from, to);

@@ -1,8 +1,8 @@
-package dev.catamaran.tool.live.nacos;
+package dev.catamaran.tool.schema;
 
+import dev.catamaran.tool.live.nacos.ConfigClient;
 import dev.catamaran.tool.model.config.ConfigKey;
 import dev.catamaran.tool.model.config.ContentKey;
-import dev.catamaran.tool.schema.ConfigConversion;
 import java.io.IOException;
 
 /** A migration that Nacos 3.3 runs in the background, with the config in which it notes the end. */

@@ -1,7 +1,11 @@
-package dev.catamaran.tool.live.nacos;
+package dev.catamaran.tool.companion;
 
 import dev.catamaran.tool.live.Credentials;
 import dev.catamaran.tool.live.ServerAddress;
+import dev.catamaran.tool.live.nacos.ClusterApi;
+import dev.catamaran.tool.live.nacos.LiveServer;
+import dev.catamaran.tool.live.nacos.ServerApi;
+import dev.catamaran.tool.live.nacos.ServerKind;
 import dev.catamaran.tool.schema.DatabaseSettings;
 import java.io.IOException;
 import java.time.Duration;
