@@ -135,7 +135,7 @@
               </includes>
               <excludedGroups>alone,${it.excluded}</excludedGroups>
               <forkCount>${it.forks}</forkCount>
-              <!-- the longest, DirectUpgradeIT, must not begin last -->
+              <!-- the longest, RollingUpgradeIT, must not begin last -->
               <runOrder>reversealphabetical</runOrder>
               <reportsDirectory>${project.build.directory}/compatibility/junit</reportsDirectory>
               <systemPropertyVariables>

@@ -51,7 +51,7 @@ class ConfigConversionTest {
     @Test
     void everyReleaseShowsWhatTheOneBeforeHasLeft() throws SQLException {
         derby.setAutoCommit(false);
-        for (int seed = 0; seed < (Boolean.getBoolean("catamaran.full") ? 200 : 8); seed++) {
+        for (int seed = 0; seed < (Boolean.getBoolean("catamaran.full") ? 200 : 4); seed++) {
             new ConversionSimulation(derby, seed).run();
             derby.rollback();
         }

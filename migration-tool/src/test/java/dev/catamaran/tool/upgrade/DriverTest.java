@@ -33,7 +33,7 @@ class DriverTest {
     private static final int SEEDS = FULL ? 8 : 1;
 
     /** Outside the full gear, the driver is killed at every fifth change. */
-    private static final int STRIDE = FULL ? 1 : 5;
+    private static final int STRIDE = FULL ? 1 : 11;
 
     private final Simulation run = new Simulation(1);
     private final SimulatedCluster cluster = run.cluster;

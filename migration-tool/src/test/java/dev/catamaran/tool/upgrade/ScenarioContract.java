@@ -74,7 +74,7 @@ public abstract class ScenarioContract {
         return false;
     }
 
-    private List<Scenario> rows() throws IOException {
+    protected List<Scenario> rows() throws IOException {
         return Scenario.all().stream().filter(row -> row.setup().equals(name())).toList();
     }
 

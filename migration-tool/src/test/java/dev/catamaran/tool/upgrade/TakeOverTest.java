@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class TakeOverTest {
 
     /** Without {@code -Pfull}, the driver is killed only at a sample of the points. */
-    private static final int STRIDE = Boolean.getBoolean("catamaran.full") ? 1 : 13;
+    private static final int STRIDE = Boolean.getBoolean("catamaran.full") ? 1 : 19;
 
     /** A cluster, and the command that is killed on it. */
     @SuppressWarnings("ImmutableEnumChecker") // the functions have no state

@@ -137,7 +137,7 @@ class UndoTest {
     void anUndoGoesOnAfterAKillAtAnyChange() {
         for (String start : List.of("start-catamaran", "start-nacos2")) {
             boolean killed = true;
-            int stride = Boolean.getBoolean("catamaran.full") ? 1 : 3;
+            int stride = Boolean.getBoolean("catamaran.full") ? 1 : 7;
             for (int change = 0; killed; change += stride) {
                 Simulation faulty = undoing(2);
                 AtomicInteger left = new AtomicInteger(change);

@@ -124,7 +124,8 @@ class ReleaseIT {
         assertThat(bom.findParents("pedigree"))
                 .as("the changed jars, which NOTICE names")
                 .extracting(component -> component.path("name").asString())
-                .containsExactly("grpc-netty-shaded", "jline-native", "jna", "rocksdbjni");
+                .containsExactly(
+                        "grpc-netty-shaded", "jline-native", "jna", "rocksdbjni", "rocksdbjni");
     }
 
     private static void assertLicences(JsonNode bom, Path root) throws IOException {

@@ -30,6 +30,7 @@ class RunbookIT {
 
     @TempDir Path folder;
 
+    @Tag("full")
     @Test
     void theRunbookBringsBackWhatADirectJumpHid() throws Exception {
         // the other quick tests have assembled this release already

@@ -104,7 +104,7 @@ class NacosServerIT {
 
     @Test
     void aServerThatCannotStartSaysWhyInItsFailure() throws Exception {
-        NacosServer broken = RealServers.nacos("2.0.4").jvmOption("-XX:NoSuchFlag=1");
+        NacosServer broken = RealServers.nacos("2.4.3").jvmOption("-XX:NoSuchFlag=1");
         try (ServerCluster one = broken.standalone()) {
             one.node(0).start();
 

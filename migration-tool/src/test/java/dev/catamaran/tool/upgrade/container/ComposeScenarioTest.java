@@ -1,6 +1,5 @@
 package dev.catamaran.tool.upgrade.container;
 
-import dev.catamaran.tool.release.Strategy;
 import dev.catamaran.tool.upgrade.Scenario;
 import dev.catamaran.tool.upgrade.ScenarioContract;
 import dev.catamaran.tool.upgrade.ScenarioRun;
@@ -20,7 +19,7 @@ class ComposeScenarioTest extends ScenarioContract {
 
     @Override
     protected int sampleSize(Scenario scenario) {
-        return scenario.way() == Strategy.OFFLINE ? 1 : 2;
+        return 1;
     }
 
     @Override

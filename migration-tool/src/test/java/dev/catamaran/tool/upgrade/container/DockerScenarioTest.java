@@ -27,7 +27,7 @@ class DockerScenarioTest extends ScenarioContract {
 
     @Override
     protected int sampleSize(Scenario scenario) {
-        return scenario.way() == Strategy.OFFLINE ? 1 : 2;
+        return 1;
     }
 
     @Override

@@ -13,8 +13,8 @@ class HostsInPlaceScenarioTest extends HostsScenarios {
     }
 
     @Override
-    protected String quickOfflineDirection() {
-        return "rollback";
+    protected String quickRows() {
+        return "single-.*|(staged|offline)-rollback|rolling-(undo|restart)";
     }
 
     @Test

@@ -8,6 +8,7 @@ import dev.catamaran.tool.upgrade.Setup;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
@@ -61,28 +62,37 @@ abstract class HostsScenarios extends ScenarioContract {
                 || call.contains("copied-java");
     }
 
+    /** Later rows repeat a combination with other releases, which the scripts treat alike. */
+    @Override
+    protected List<Scenario> rows() throws IOException {
+        Set<List<Object>> combinations = new HashSet<>();
+        return super.rows().stream()
+                .filter(
+                        row ->
+                                combinations.add(List.of(row.way(), row.direction()))
+                                        || !row.options().isEmpty())
+                .toList();
+    }
+
     /** A run starts thousands of processes and takes seconds, so the rows run side by side. */
     @Override
     @TestFactory
     protected Stream<DynamicTest> scenarios() throws IOException {
         Set<String> combinations = new HashSet<>();
         return super.scenarios()
-                // later rows repeat a combination with other releases, which the scripts treat
-                // alike
                 .filter(row -> combinations.add(row.getDisplayName().replaceFirst("-\\d.*", "")))
                 .filter(
                         row ->
                                 !isQuickRun()
-                                        || !row.getDisplayName().contains("-offline-")
                                         || row.getDisplayName()
-                                                .contains("-" + quickOfflineDirection() + "-"))
+                                                .matches(".*-(" + quickRows() + ")-\\d.*"))
                 .map(this::start)
                 .toList()
                 .stream();
     }
 
-    /** The direction that the offline row takes in a quick run. It includes a whole upgrade. */
-    protected abstract String quickOfflineDirection();
+    /** A pattern of the strategies and directions of a quick run. The layouts share them out. */
+    protected abstract String quickRows();
 
     private DynamicTest start(DynamicTest row) {
         Future<?> result = threads.submit(() -> Assertions.assertDoesNotThrow(row.getExecutable()));

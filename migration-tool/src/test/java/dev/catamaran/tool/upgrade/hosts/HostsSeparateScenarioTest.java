@@ -16,8 +16,8 @@ class HostsSeparateScenarioTest extends HostsScenarios {
     }
 
     @Override
-    protected String quickOfflineDirection() {
-        return "undo";
+    protected String quickRows() {
+        return "(single|rolling)-rollback|(staged|offline)-undo";
     }
 
     @Test

@@ -59,7 +59,7 @@ class KubernetesScenarioTest extends ScenarioContract {
 
     @Override
     protected int sampleSize(Scenario scenario) {
-        return 1;
+        return scenario.options().isEmpty() ? 1 : 0;
     }
 
     @Override

@@ -3,12 +3,9 @@ package dev.catamaran.it.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.catamaran.it.report.InSuite;
-import dev.catamaran.it.report.Suite;
 import dev.catamaran.it.server.ClusterPlan;
 import dev.catamaran.it.server.NacosApi;
 import dev.catamaran.it.server.NacosServer;
-import dev.catamaran.it.server.RealServers;
 import dev.catamaran.it.server.ServerCluster;
 import dev.catamaran.it.server.ServerNode;
 import dev.catamaran.tool.job.Journal;
@@ -39,13 +36,11 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The driver takes real servers from Maven Central to a later release, while they take writes. */
-@InSuite(Suite.WHOLE_UPGRADE)
-class DirectUpgradeIT {
+abstract class DirectUpgradeContract {
     private static final String SERVICE = "orders";
 
     /** The driver needs a built-in platform for these strategies. LocalServers stands in for it. */
@@ -60,21 +55,7 @@ class DirectUpgradeIT {
     private final Set<String> instances = ConcurrentHashMap.newKeySet();
     private final Set<String> configs = ConcurrentHashMap.newKeySet();
 
-    @Test
-    void aRollKeepsEveryAcknowledgedWrite() throws Exception {
-        NacosServer old = RealServers.nacos("2.4.3");
-        NacosServer next = RealServers.nacos("2.5.0");
-        try (SharedDerby database = new SharedDerby(next, old)) {
-            upgradeUnderWrites("rolling", 3, database.usedBy(old), database.usedBy(next));
-        }
-    }
-
-    @Test
-    void anOfflineUpgradeKeepsEveryAcknowledgedWrite() throws Exception {
-        upgradeUnderWrites("offline", 2, RealServers.nacos("2.4.3"), RealServers.nacos("2.5.0"));
-    }
-
-    private void upgradeUnderWrites(String strategy, int servers, NacosServer old, NacosServer next)
+    void upgradeUnderWrites(String strategy, int servers, NacosServer old, NacosServer next)
             throws Exception {
         try (ServerCluster cluster = ClusterPlan.of(old, servers).prepare()) {
             cluster.start();
