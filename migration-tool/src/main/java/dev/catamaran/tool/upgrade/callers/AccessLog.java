@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -37,6 +38,9 @@ public record AccessLog(List<LoggedCall> calls, List<String> gaps, Duration cove
 
     /** Includes the nightly jobs, and the deployments of a working day even after a weekend. */
     private static final Duration ENOUGH = Duration.ofDays(3);
+
+    /** Longer than any pause between the polls of a running SDK of 1.x. */
+    private static final Duration SDK_SILENCE = Duration.ofMinutes(2);
 
     private static final String SINCE = "since\t";
     private static final DateTimeFormatter TIME =
@@ -176,6 +180,27 @@ public record AccessLog(List<LoggedCall> calls, List<String> gaps, Duration cove
                         "the access log has no user agents, so only the SDKs' routes count"
                                 + pattern)
                 .filter(gap -> end.endsWith("\t0"));
+    }
+
+    /**
+     * The calls of 1.x SDKs that have been updated since: they have stopped, and only gRPC clients
+     * are connected from their address.
+     */
+    public List<LoggedCall> ofUpdatedSdks(List<Client> connected, Instant now) {
+        Set<String> updated = new HashSet<>();
+        connected.stream().filter(Client::grpc).forEach(one -> updated.add(one.address()));
+        connected.stream().filter(one -> !one.grpc()).forEach(one -> updated.remove(one.address()));
+        return calls.stream()
+                .filter(call -> call.userAgent().matches("Nacos-\\S+-Client:v?1\\..*"))
+                .filter(call -> updated.contains(call.address()))
+                .filter(call -> call.lastSeen().filter(now.minus(SDK_SILENCE)::isAfter).isPresent())
+                .toList();
+    }
+
+    public AccessLog without(List<LoggedCall> some) {
+        Set<LoggedCall> left = Set.copyOf(some);
+        return new AccessLog(
+                calls.stream().filter(call -> !left.contains(call)).toList(), gaps, covered);
     }
 
     /** Skips any other line, such as a login banner. */

@@ -12,6 +12,7 @@ import dev.catamaran.tool.release.UpgradePolicy;
 import dev.catamaran.tool.security.Exposure;
 import dev.catamaran.tool.security.SecurityState;
 import dev.catamaran.tool.upgrade.callers.AccessLog;
+import dev.catamaran.tool.upgrade.callers.LoggedCall;
 import dev.catamaran.tool.upgrade.file.TargetPlugins;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
 import dev.catamaran.tool.upgrade.hold.Holds;
@@ -35,6 +36,7 @@ import dev.catamaran.tool.upgrade.settings.SettingsControl;
 import dev.catamaran.tool.upgrade.settings.TemporarySettings;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -174,6 +176,14 @@ public record UpgradeCheck(
                             targets.size())
                     .clear();
             boolean hasAdapter = !judged.isEmpty() && judged.get(judged.size() - 1).hasAdapter();
+            if (judged.stream().anyMatch(one -> Trait.LACKS_ADAPTER.test(one.to()))) {
+                List<LoggedCall> past =
+                        accessLog.ofUpdatedSdks(
+                                listed.orElse(List.of()),
+                                Instant.ofEpochMilli(observer.ticker().nowMs()));
+                accessLog = accessLog.without(past);
+                result = result.withNotes(updatedSdksNote(past));
+            }
             ImpactCheck impact =
                     new ImpactCheck(
                             observer.cluster().usage(),
@@ -239,6 +249,15 @@ public record UpgradeCheck(
                 inspector::accessLog,
                 observer.ticker()::nowMs,
                 observer.log());
+    }
+
+    private static List<String> updatedSdksNote(List<LoggedCall> past) {
+        String note =
+                "These SDKs of 1.x count as updated, because only gRPC clients are now connected"
+                        + " from their addresses: %s.";
+        return past.isEmpty()
+                ? List.of()
+                : List.of(CheckResult.CALLERS + note.formatted(LoggedCall.describeCallers(past)));
     }
 
     private static List<String> forCallers(List<String> notes) {

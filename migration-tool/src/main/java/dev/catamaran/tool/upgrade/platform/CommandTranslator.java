@@ -167,7 +167,17 @@ public final class CommandTranslator implements Platform {
             AccessLog log =
                     AccessLog.read(
                             nodes, control::accessLog, context.ticker()::nowMs, context.log());
-            context.trial().select(log.calls());
+            // no plugin lets such a target serve the SDKs of 1.x, and the check has judged them
+            boolean skipsOldSdks = Trait.LACKS_ADAPTER.test(control.target());
+            context.trial()
+                    .select(
+                            log.calls().stream()
+                                    .filter(
+                                            call ->
+                                                    !skipsOldSdks
+                                                            || call.mayReadAnyField()
+                                                            || !call.path().startsWith("/v1/"))
+                                    .toList());
             if (!log.gaps().isEmpty()) {
                 String note = "the calls of scripts, which only an access log shows.";
                 TrialNotes.add(context.job(), List.of(TrialNotes.NOT_COMPARED + note), line -> {});

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -61,6 +62,42 @@ class AccessLogTest {
             assertThat(shell.waitFor()).as(output).isZero();
         }
         return AccessLog.read(List.of("a:1"), node -> output, NOW::toEpochMilli, line -> {});
+    }
+
+    @Test
+    void anOldSdkCountsAsUpdatedOnlyIfItIsSilentAndItsAddressSpeaksOnlyGrpc() {
+        String sdk = "Nacos-Java-Client:v1.4.7";
+        LoggedCall updated = called("127.0.0.1", sdk, 3);
+        AccessLog log =
+                new AccessLog(
+                        List.of(
+                                updated,
+                                called("127.0.0.1", "curl/8.1", 3),
+                                called("127.0.0.1", "Nacos-Java-Client:v1.4.1", 1),
+                                called("127.0.0.2", sdk, 3),
+                                called("127.0.0.3", sdk, 3)),
+                        List.of(),
+                        Duration.ZERO);
+        List<Client> connected =
+                List.of(
+                        Client.of("127.0.0.1", "", true),
+                        Client.of("127.0.0.2", "", true),
+                        Client.of("127.0.0.2", "", false));
+
+        assertThat(log.ofUpdatedSdks(connected, NOW)).containsExactly(updated);
+        assertThat(log.without(List.of(updated)).calls()).hasSize(4).doesNotContain(updated);
+    }
+
+    private static LoggedCall called(String address, String agent, int minutesAgo) {
+        return new LoggedCall(
+                "GET",
+                "/v1/cs/configs",
+                Map.of(),
+                200,
+                address,
+                agent,
+                Optional.of(NOW.minus(Duration.ofMinutes(minutesAgo))),
+                1);
     }
 
     @Test
