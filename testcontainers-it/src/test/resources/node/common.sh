@@ -67,7 +67,7 @@ server_variables() {
     [[ $from = @(1.3.*|1.4.[0-4]|2.[01].*) ]] || printf '%s\n' NACOS_AUTH_IDENTITY_KEY=serverIdentity NACOS_AUTH_IDENTITY_VALUE=security \
         NACOS_AUTH_TOKEN=SecretKey012345678901234567890123456789012345678901234567890123456789
     # the workload edits instances through the admin routes of v1
-    [[ $from != 3.* ]] || printf '%s\n' NACOS_CORE_API_COMPATIBILITY_{ADMIN,CONSOLE}_ENABLED=true
+    [[ $from != 3.[01].* ]] || printf '%s\n' NACOS_CORE_API_COMPATIBILITY_{ADMIN,CONSOLE}_ENABLED=true
     # the workload has a Chinese data id
     [[ $1 != *param.check* ]] || echo LANG=C.UTF-8
 }

@@ -24,7 +24,7 @@ start_single() {
     run docker run -d --name nacos "${options[@]}" -p 8848:8848 -e MODE=standalone localhost/nacos-server
     is_given || run docker rmi "$old"
     run docker tag "$(image "${RELEASES##* }")" localhost/nacos-server:latest
-    run "$here/nacos-users.sh" 127.0.0.1:8848
+    run "$here/nacos-users.sh" 127.0.0.1:8848 "$from"
 }
 
 start_cluster() {

@@ -90,11 +90,18 @@ start_quick_start() {
 # As Helm 3 installed it, without server-side apply. With the option "handover" as Helm 4 does, and
 # with "argo" as Argo CD does.
 start_chart() {
-    local n plugin=nacos/nacos-peer-finder-plugin
+    local n auth='' plugin=nacos/nacos-peer-finder-plugin
     for n in 0 1 2; do add_volume "data-$n"; done
     is_given || { plugin=$PEER_FINDER && with_builder load_peer_finder; }
     hostile publish
-    cp -r "$NACOS_K8S/helm" "$dir/chart"
+    if [[ $from = 3.[2-9].* ]]; then
+        cp -r "$NACOS_K8S/helm-3" "$dir/chart"
+        # this chart generates its secrets
+        mapfile -t VARIABLES < <(printf '%s\n' "${VARIABLES[@]}" | grep -v ^NACOS_AUTH_)
+        auth='auth: {enabled: true}'
+    else
+        cp -r "$NACOS_K8S/helm" "$dir/chart"
+    fi
     adapt "$dir/chart/templates/statefulset.yaml"
     harden <"$dir/chart/templates/statefulset.yaml" >"$dir/nacos.yaml"
     mv "$dir/nacos.yaml" "$dir/chart/templates/statefulset.yaml"
@@ -107,6 +114,7 @@ nacos:
   image: {repository: "${old%:*}", tag: "${old##*:}"}
   plugin: {image: {repository: $plugin, tag: "1.1"}}
   storage: {type: mysql, db: {host: mysql, name: nacos_devtest, username: chart, password: password-of-the-chart}}
+  $auth
 END
     ! has storage=derby || set -- --set nacos.storage.type=embedded "$@"
     ! has no-claims || set -- --set persistence.enabled=false "$@"

@@ -21,11 +21,16 @@ record V3Call(String path, Map<String, String> parameters) {
         }
         parameters.computeIfPresent(
                 "serviceName", (key, name) -> name.replace("DEFAULT_GROUP@@", ""));
+        if (path.equals("/v1/ns/service/list")) {
+            // a test lists the services only to see that an application may read
+            parameters.put("serviceName", "any");
+        }
         String moved =
                 switch (path) {
-                    case "/v1/ns/instance/list" -> LIST;
+                    case "/v1/ns/instance/list", "/v1/ns/service/list" -> LIST;
                     case "/v1/cs/configs" -> method.equals("GET") ? READ : "/v3/admin/cs/config";
-                    case "/v1/ns/instance", "/v1/ns/service" -> path.replace("/v1/", "/v3/admin/");
+                    case "/v1/ns/instance", "/v1/ns/service", "/v1/ns/cluster" ->
+                            path.replace("/v1/", "/v3/admin/");
                     default -> "";
                 };
         return moved.isEmpty() ? Optional.empty() : Optional.of(new V3Call(moved, parameters));

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.catamaran.history.instances.Recording;
+import dev.catamaran.it.report.UpgradePlatform;
 import dev.catamaran.it.report.Witness;
 import dev.catamaran.it.server.NacosClient;
 import dev.catamaran.it.upgrade.Observation.Kind;
@@ -79,6 +80,7 @@ abstract class ClusterRun {
     private Process applications;
     private ProcessArguments arguments;
     private boolean hasGrpc;
+    private boolean updatedSdks;
     private boolean probedInJraft;
     private boolean hasRecordings;
     private boolean isJudged;
@@ -96,7 +98,9 @@ abstract class ClusterRun {
 
     /** The jars that a release needs for this row's applications and database. */
     final List<Path> plugins(String release) throws IOException {
-        if (Trait.LACKS_V1_API.test(release) && !Trait.LACKS_ADAPTER.test(release)) {
+        if (Trait.LACKS_V1_API.test(release)
+                && (!row.isGrpcOnly() || row.updatesSdks())
+                && !Trait.LACKS_ADAPTER.test(release)) {
             return Supplies.plugins("legacy-adapter");
         }
         return row.has(Postgres.OPTION) ? Supplies.plugins("postgresql-" + release) : List.of();
@@ -268,9 +272,9 @@ abstract class ClusterRun {
         if (row.value("via").isPresent()) {
             command.add("--via=" + artifact(row.value("via").get()));
         }
-        if (!row.then().isEmpty() && !row.isSingle()) {
-            command.add("--then=" + artifact(row.then()));
-            plugins(row.then()).forEach(jar -> command.add("--then-plugin=" + jar));
+        for (String release : row.isSingle() ? List.<String>of() : row.later()) {
+            command.add("--then=" + artifact(release));
+            plugins(release).forEach(jar -> command.add("--then-plugin=" + jar));
         }
         Files.deleteIfExists(driver.folder().resolve(FILE));
         driver.expect(0, command.toArray(String[]::new));
@@ -310,8 +314,11 @@ abstract class ClusterRun {
         if (row.has(Postgres.OPTION)) {
             command.add("--accept=database-backup");
         }
-        if (row.isGrpcOnly() && row.isRolling()) {
-            // the access logs of a new cluster do not show three days
+        if (row.isGrpcOnly()
+                && row.isRolling()
+                && !row.from().startsWith("3.")
+                && row.platform() != UpgradePlatform.HOSTS) {
+            // these containers write no access log
             command.add("--accept=clients-cut-off");
         }
         if (row.has("argo")) {
@@ -361,6 +368,12 @@ abstract class ClusterRun {
                         if (row.isStaged() && text.contains("] roll-1:")) {
                             rollBegan.compareAndSet(Recording.NEVER, System.currentTimeMillis());
                         }
+                    }
+                    if (row.updatesSdks()
+                            && !updatedSdks
+                            && running.text().contains("and another follows")) {
+                        updatedSdks = true;
+                        request(Workload.UPDATE_SDKS);
                     }
                     whileUpgrading(running);
                 };

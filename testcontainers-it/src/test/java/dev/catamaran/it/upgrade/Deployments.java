@@ -61,6 +61,16 @@ final class Deployments {
         this.paused = paused;
     }
 
+    /** Ends the running instances, and deploys no more. */
+    synchronized void finish() throws IOException {
+        paused = true;
+        for (Provider provider : running) {
+            expected.deregistering(provider.ip());
+            deregister(provider);
+        }
+        running.clear();
+    }
+
     synchronized Optional<Observation> nextUnlessPaused(Background background) throws IOException {
         return paused ? Optional.empty() : Optional.of(next(background));
     }

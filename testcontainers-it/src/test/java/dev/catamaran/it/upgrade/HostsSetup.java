@@ -21,6 +21,17 @@ final class HostsSetup extends ClusterRun {
     /** Nacos deletes the edits of a closed connection's instances a minute or more later. */
     private static final Duration AFTERMATH = Duration.ofMinutes(5);
 
+    /** The check trusts only an access log that shows several days, as that of a cluster in use. */
+    private static final String AGE_ACCESS_LOG =
+            """
+            log=$(ls -l /proc/[0-9]*/fd 2>/dev/null | grep -o '/[^ ]*/access_log[^/]*$')
+            old=${log%/*}/access_log.$(date -d '4 days ago' +%F).log
+            time=$(LC_ALL=C date -d '4 days ago' '+%d/%b/%Y:%T %z')
+            echo "127.0.0.1 - - [$time] \\"GET /nacos/ HTTP/1.1\\" 200 1 1 Mozilla/5.0 -" >"$old"
+            chown --reference="$log" "$old"
+            touch -d '4 days ago' "$old"
+            """;
+
     final Hosts hosts;
     private final HostsProcesses oldServers;
     private final List<Integer> numbers;
@@ -150,6 +161,9 @@ final class HostsSetup extends ClusterRun {
     void beforeUpgrade() throws IOException {
         if (row.has(Postgres.OPTION)) {
             new Postgres(this).refuseAndExtendSchema();
+        }
+        for (int host : row.isGrpcOnly() ? numbers : List.<Integer>of()) {
+            hosts.on(host, AGE_ACCESS_LOG);
         }
         if (row.has("same-database")) {
             new TrialDatabase(this).assertUnchanged();

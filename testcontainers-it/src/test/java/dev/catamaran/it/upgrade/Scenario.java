@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /**
  * One row of {@code scenarios.csv}; see {@code docs/how-to/test-the-whole-upgrade.md}.
  *
- * @param then a release that follows {@code to}, or empty
+ * @param then the releases that follow {@code to}, separated by spaces
  */
 public record Scenario(
         String id,
@@ -143,16 +143,18 @@ public record Scenario(
 
     /** How many instances the HTTP provider keeps registered. */
     int steadyInstances() {
-        if (isGrpcOnly()) {
-            // a gRPC client has one instance in a service
-            return Workload.SERVICES.size();
-        }
+
         return has("small") ? 7 : Workload.STEADY_INSTANCES;
     }
 
-    /** Whether the last release serves no SDK of 1.x, so that all applications have one of 2.x. */
+    /** Whether the last release serves no SDK of 1.x, so that all applications need one of 2.x. */
     boolean isGrpcOnly() {
         return Trait.LACKS_ADAPTER.test(last());
+    }
+
+    /** Whether the applications begin with an SDK of 1.x, and are updated after the first job. */
+    boolean updatesSdks() {
+        return isGrpcOnly() && isStaged();
     }
 
     NacosApi observer(String server) {
@@ -166,12 +168,18 @@ public record Scenario(
 
     /** The release that runs at the end. */
     String last() {
-        return then.isEmpty() ? to : then;
+        return then.isEmpty() ? to : later().get(later().size() - 1);
+    }
+
+    List<String> later() {
+        return then.isEmpty() ? List.of() : List.of(then.split(" ", -1));
     }
 
     /** The releases that the driver meets, in order. */
     List<String> releases() {
-        return Stream.of(from, value("via").orElse(to), to, last()).distinct().toList();
+        return Stream.concat(Stream.of(from, value("via").orElse(to), to), later().stream())
+                .distinct()
+                .toList();
     }
 
     /** Whether the first servers accept long metadata and Chinese data ids. */
@@ -228,8 +236,10 @@ public record Scenario(
             return List.of("restart of " + from);
         }
         List<String> upgrades = new ArrayList<>(List.of("%s, %s to %s".formatted(way, from, to)));
-        if (!then.isEmpty()) {
-            upgrades.add("%s, %s to %s".formatted(isSingle() ? way : "rolling", to, then));
+        String before = to;
+        for (String next : later()) {
+            upgrades.add("%s, %s to %s".formatted(isSingle() ? way : "rolling", before, next));
+            before = next;
         }
         if (!direction.equals("forward")) {
             upgrades.add("%s, %s to %s".formatted(way, direction, from));

@@ -2,6 +2,7 @@ package dev.catamaran.it.upgrade;
 
 import static dev.catamaran.it.upgrade.DriverCli.FILE;
 
+import dev.catamaran.tool.release.Trait;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +45,31 @@ record SingleServerScenario(ClusterRun run, Scenario row) {
             call GET 'auth/permissions?search=accurate&pageNo=1&pageSize=9&role=writers' -A Catamaran-Test | grep -o '"resource":"[^"]*"' | sort
             """;
 
+    /** The same for a server that has only the v3 API. */
+    private static final String CALL_3 =
+            """
+            call() { curl --noproxy '*' -fsSm 20 -A Catamaran-Test -H "Authorization: Bearer $token" -X "$1" "http://%1$s/nacos/v3/$2" "${@:3}"; }
+            token=$(echo "username=nacos&password=$PASSWORD" | curl --noproxy '*' -fsSm 20 http://%1$s/nacos/v3/auth/user/login -d @- |
+              sed -E 's/.*"accessToken":"([^"]+)".*/\\1/')
+            config='namespaceId=shop&groupName=G&dataId=kept.yaml'
+            """;
+
+    private static final String SEED_3 =
+            """
+            call POST admin/core/namespace -d 'namespaceId=shop&namespaceName=Shop&namespaceDesc=kept'
+            for value in first second third; do call POST admin/cs/config -d "$config&content=$value"; done
+            call POST admin/cs/config -H 'betaIps: 127.9.9.9' -d "$config&content=beta-value"
+            call POST admin/ns/instance -d 'namespaceId=shop&serviceName=db&ip=127.22.0.1&port=3306&ephemeral=false&weight=7&metadata=role=main'
+            """;
+
+    private static final String READ_3 =
+            """
+            call GET "admin/cs/history/list?pageNo=1&pageSize=9&$config" | grep -o '"opType":"[IU]' | wc -l
+            call GET "admin/cs/config/beta?$config" | grep -o '"content":"[^"]*"'
+            call GET 'auth/user/list?search=accurate&pageNo=1&pageSize=9' | grep -o '"username":"[^"]*"' | sort
+            call GET 'auth/permission/list?search=accurate&pageNo=1&pageSize=9&role=writers' | grep -o '"resource":"[^"]*"' | sort
+            """;
+
     private static final String READ_DEFAULT_NAMESPACE =
             """
             for name in application.yaml large.txt %E8%AE%A2%E5%8D%95.yaml; do
@@ -54,14 +80,18 @@ record SingleServerScenario(ClusterRun run, Scenario row) {
     String shell(String script) throws IOException {
         ProcessBuilder bash =
                 run.asOperator(
-                        List.of("bash", "-ec", CALL.formatted(run.servers().get(0)) + script));
+                        List.of(
+                                "bash",
+                                "-ec",
+                                (hasOnlyV3() ? CALL_3 : CALL).formatted(run.servers().get(0))
+                                        + script));
         bash.environment().put("PASSWORD", Logins.PASSWORD);
         return Hosts.execute(bash);
     }
 
     /** Writes history, a beta and more, and returns what {@link #read} must show from then on. */
     String seed() throws IOException {
-        shell(SEED);
+        shell(hasOnlyV3() ? SEED_3 : SEED);
         String kept = read();
         run.softly
                 .assertThat(kept)
@@ -71,7 +101,11 @@ record SingleServerScenario(ClusterRun run, Scenario row) {
     }
 
     String read() throws IOException {
-        return shell(READ);
+        return shell(hasOnlyV3() ? READ_3 : READ);
+    }
+
+    private boolean hasOnlyV3() {
+        return Trait.LACKS_V1_API.test(row.from());
     }
 
     void play() throws IOException {
@@ -84,7 +118,7 @@ record SingleServerScenario(ClusterRun run, Scenario row) {
             run.undo();
         }
         run.softly.assertThat(run.upgrade(row.to())).contains("no server answered for");
-        run.softly.assertThat(shell(READ)).as("history, beta and users").isEqualTo(kept);
+        run.softly.assertThat(read()).as("history, beta and users").isEqualTo(kept);
         if (row.direction().equals("rollback") && row.has("small")) {
             rollBackUnderWrites(kept);
         } else if (row.direction().equals("rollback")) {
@@ -103,7 +137,7 @@ record SingleServerScenario(ClusterRun run, Scenario row) {
         run.attempt(() -> run.driver.expect(0, "upgrade", "rollback", FILE, "--yes"));
         run.assertRelease(row.from());
         run.judge("the rollback", Judge.Period.SINGLE, from);
-        run.softly.assertThat(shell(READ)).as("history, beta and users").isEqualTo(kept);
+        run.softly.assertThat(read()).as("history, beta and users").isEqualTo(kept);
     }
 
     /** The writes end first, so that the records can be compared. */
@@ -119,10 +153,7 @@ record SingleServerScenario(ClusterRun run, Scenario row) {
                 .forEach(run::note);
         run.assertRelease(row.from());
         run.probe("after the rollback");
-        run.softly
-                .assertThat(shell(READ))
-                .as("history, beta and users of the old home")
-                .isEqualTo(kept);
+        run.softly.assertThat(read()).as("history, beta and users of the old home").isEqualTo(kept);
         run.audit();
 
         run.driver.expect(0, "export", "--from-live=http://" + server, PARTS, "--out=before.jsonl");

@@ -10,7 +10,6 @@ import static org.awaitility.Awaitility.await;
 import dev.catamaran.history.instances.Recording.Span;
 import dev.catamaran.it.server.NacosApi;
 import dev.catamaran.it.server.NacosClient;
-import dev.catamaran.it.server.NacosConfigClient;
 import dev.catamaran.it.upgrade.Observation.Kind;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -66,6 +65,7 @@ final class Workload {
     static final String OBSERVATIONS = "observations.jsonl";
     static final String STARTED = "started";
     static final String GRPC = "add gRPC applications";
+    static final String UPDATE_SDKS = "update the SDKs of 1.x";
     static final String EDIT = "edit instances and services";
     static final String LOG_IN = "renew the admin's token";
     static final String RESET_WEIGHT = "reset an edited weight";
@@ -102,13 +102,7 @@ final class Workload {
     private final List<NacosApi> servers;
     private final List<NacosApi> endpoints;
     private Probes probes;
-    private final NacosClient provider;
-    private final NacosClient consumer;
-    private final NacosConfigClient publisher;
-    private final NacosConfigClient listener;
-
-    /** One client per server, so that it is known which server acknowledged a write. */
-    private final List<NacosClient> writers = new ArrayList<>();
+    private volatile Sdks sdks;
 
     private final List<Instance> steady = new ArrayList<>();
     private final ExpectedInstances expected = new ExpectedInstances();
@@ -174,61 +168,83 @@ final class Workload {
         logIn();
         this.folder = folder;
         login = logins ? Logins.clientSettings(Logins.APPLICATION) : Map.of();
-        String version = row.isGrpcOnly() ? CLIENT_2 : CLIENT_1;
-        provider = NacosClient.connect(version, ENDPOINTS, folder.resolve("naming"), login);
-        // Servers push to this address; the client's default is outside the namespace.
-        System.setProperty("com.alibaba.nacos.client.naming.local.ip", IP);
-        consumer = provider.another(ENDPOINTS);
-        for (String server : ENDPOINTS) {
-            writers.add(provider.another(List.of(server)));
-        }
-        publisher =
-                NacosConfigClient.connect(version, ENDPOINTS, folder.resolve("writer"), IP, login);
-        listener =
-                NacosConfigClient.connect(version, ENDPOINTS, folder.resolve("reader"), IP, login);
+        sdks = Sdks.connect(beginsWithHttp() ? CLIENT_1 : CLIENT_2, folder, login);
     }
 
-    private void start(Background background) throws IOException {
-        for (int i = 0; i < row.steadyInstances(); i++) {
-            Instance instance = instance(SERVICES, 11, i);
+    private boolean beginsWithHttp() {
+        return !row.isGrpcOnly() || row.updatesSdks();
+    }
+
+    private void registerSteady(boolean overHttp) throws IOException {
+        NacosClient client = sdks.provider();
+        for (int i = 0; i < steady.size(); i++) {
+            if (!overHttp && i % SERVICES.size() == 0) {
+                // a gRPC client has one instance in a service
+                client = client.another(ENDPOINTS);
+            }
+            NacosClient provider = client;
+            Instance instance = steady.get(i);
             Map<String, String> metadata =
                     i == 0 && row.acceptsAnyParameter() ? Probes.longMetadata("steady") : Map.of();
             untilAcknowledged(
                     () ->
                             provider.registerEphemeral(
                                     instance.service(), instance.ip(), PORT, metadata));
-            steady.add(instance);
-            registeredSteady(instance.service(), instance.ip(), Observation.HTTP);
         }
+    }
+
+    private void subscribe() throws IOException {
         for (String service : SERVICES) {
-            consumer.subscribe(
-                    service,
-                    instances -> {
-                        consumerView.put(service, instances);
-                        heard(Observation.HTTP, service, instances);
-                    });
+            sdks.consumer()
+                    .subscribe(
+                            service,
+                            instances -> {
+                                consumerView.put(service, instances);
+                                heard(Observation.HTTP, service, instances);
+                            });
         }
-        listener.listen(CONFIG, value -> heard(delivered, value));
-        // The servers may still be cold or electing a leader, which is not what a run measures.
-        untilAcknowledged(() -> publisher.publish(CONFIG, "0"));
-        // An update runs other code than that insert, and the first one can take seconds too.
-        untilAcknowledged(() -> publisher.publish(CONFIG, "0"));
-        for (NacosClient writer : writers) {
-            untilAcknowledged(
-                    () -> writer.register("first-write", "127.20.0.1", STORE_PORT, Map.of()));
+        sdks.listener().listen(CONFIG, value -> heard(delivered, value));
+    }
+
+    /**
+     * Replaces every client of 1.x, as a deployment does: the new ones start before the old end.
+     */
+    private void updateSdks() throws IOException {
+        Sdks old = sdks;
+        Sdks updated = Sdks.connect(CLIENT_2, folder, login);
+        updated.warmUp("first-publish");
+        sdks = updated;
+        subscribe();
+        registerSteady(false);
+        deployments.get(0).finish();
+        // the servers replicate the new registrations, and the calls under way end
+        clock.idle(REPLICATION);
+        for (Instance instance : steady) {
+            old.provider().deregisterEphemeral(instance.service(), instance.ip(), PORT);
         }
+        old.close();
+    }
+
+    private void start(Background background) throws IOException {
+        for (int i = 0; i < row.steadyInstances(); i++) {
+            steady.add(instance(SERVICES, 11, i));
+        }
+        registerSteady(beginsWithHttp());
+        steady.forEach(one -> registeredSteady(one.service(), one.ip(), Observation.HTTP));
+        subscribe();
+        sdks.warmUp(CONFIG);
         UncheckedInstances.register(servers);
         await("the consumer to see every instance")
                 .atMost(START_LIMIT)
                 .until(() -> missingAtConsumer().isEmpty());
         if (heavy) {
             heavyLoad = new HeavyLoad(servers, login, timeline, deployments, background, folder);
-            heavyLoad.start(provider);
+            heavyLoad.start(sdks.provider());
         }
         lastSample = clock.now();
         background.repeat(Duration.ofMillis(250), this::sampleConsumer);
-        if (!small && !row.isGrpcOnly()) {
-            deploy(background, Observation.HTTP, List.of(provider));
+        if (!small && beginsWithHttp()) {
+            deploy(background, Observation.HTTP, List.of(sdks.provider()));
         }
         background.repeat(CHANGE_PAUSE, this::publish);
         if (row.has(Securing.OPTION)) {
@@ -315,6 +331,8 @@ final class Workload {
                 probe(request.substring("probe ".length()));
             } else if (request.equals(GRPC)) {
                 startGrpc(background);
+            } else if (request.equals(UPDATE_SDKS)) {
+                updateSdks();
             } else if (request.equals(LOG_IN)) {
                 logIn();
             } else if (request.equals(EDIT)) {
@@ -324,7 +342,7 @@ final class Workload {
             } else if (request.equals(END_WRITES)) {
                 writing = false;
             } else if (request.equals(BEGIN_HEAVY)) {
-                heavyLoad.begin(provider);
+                heavyLoad.begin(sdks.provider());
             } else if (request.equals(END_HEAVY)) {
                 heavyLoad.end();
             }
@@ -378,7 +396,7 @@ final class Workload {
                             GrpcApplications.SERVICES.get(n),
                             "127.17.0." + n,
                             GrpcApplications.steadyIp(n, n));
-            ofHttp.apply(row.isGrpcOnly() ? grpc.newClient() : provider, servers.get(0));
+            ofHttp.apply(row.isGrpcOnly() ? grpc.newClient() : sdks.provider(), servers.get(0));
             ofGrpc.apply(grpc.newClient(), servers.get(0));
             edits.addAll(List.of(ofHttp, ofGrpc));
         }
@@ -448,7 +466,7 @@ final class Workload {
         List<String> errors =
                 attempt(
                         () -> {
-                            publisher.publish(CONFIG, Long.toString(from));
+                            sdks.publisher().publish(CONFIG, Long.toString(from));
                             published.set(from);
                             publishedAt.put(clock.now(), from);
                         });
@@ -474,6 +492,7 @@ final class Workload {
         }
         long from = clock.now();
         int number = writes++;
+        List<NacosClient> writers = sdks.writers();
         if (heavy && number % 5 < 2 && deregisterPersistent(writers.get(number % writers.size()))) {
             return;
         }
