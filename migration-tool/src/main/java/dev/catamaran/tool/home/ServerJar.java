@@ -26,6 +26,12 @@ public record ServerJar(MemberVersion version, Map<String, String> defaults) {
     /** Its place below a home. */
     public static final String PATH = "target/nacos-server.jar";
 
+    /** The file that a native build of Nacos has beside its program, and in place of this jar. */
+    public static final String NATIVE_MANIFEST = "target/aot-manifest.properties";
+
+    public static final String NATIVE_BUILD =
+            "a native build of Nacos, and the driver works only with the Java build";
+
     /** Opens the packages of {@code java.base} that Nacos's serializers reflect on. */
     public static final List<String> ADD_OPENS =
             Stream.of(

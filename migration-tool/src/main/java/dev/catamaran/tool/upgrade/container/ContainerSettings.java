@@ -10,6 +10,7 @@ import dev.catamaran.tool.companion.Plugins;
 import dev.catamaran.tool.companion.SecurityNotes;
 import dev.catamaran.tool.companion.Setting;
 import dev.catamaran.tool.companion.SettingsReport;
+import dev.catamaran.tool.home.ServerJar;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.model.Refusal;
 import dev.catamaran.tool.schema.DatabaseSettings;
@@ -316,6 +317,13 @@ public record ContainerSettings(
 
     /** The finding for a failure of {@link #read}. */
     public static Finding unreadable(String address, IOException failure) {
+        if (String.valueOf(failure.getMessage()).contains("it is a native build")) {
+            return new Finding(
+                    address,
+                    "own-build",
+                    "its container runs " + ServerJar.NATIVE_BUILD,
+                    "start the official image of the same release on its data first");
+        }
         if (String.valueOf(failure.getMessage()).contains("no Nacos process runs")) {
             return ownBuild(address, "its container");
         }

@@ -93,6 +93,9 @@ public interface ContainerShell {
         Path jar = Files.createTempFile("catamaran-nacos2", ".jar");
         try {
             save("[ ! -f %1$s ] || cat %1$s".formatted(HOME + "/" + ServerJar.PATH), jar);
+            if (Files.size(jar) == 0 && isNativeBuild()) {
+                throw new IOException("it holds " + ServerJar.NATIVE_BUILD);
+            }
             return ServerJar.read(jar)
                     .orElseThrow(() -> new IOException("it has no Nacos server in " + HOME))
                     .version()
@@ -100,6 +103,11 @@ public interface ContainerShell {
         } finally {
             Files.delete(jar);
         }
+    }
+
+    private boolean isNativeBuild() throws IOException, InterruptedException {
+        return !text("[ ! -f %s/%s ] || echo yes".formatted(HOME, ServerJar.NATIVE_MANIFEST))
+                .isBlank();
     }
 
     /** The plugins of the container's Nacos, as paths below its home or inside its jar. */

@@ -4,6 +4,7 @@ import static dev.catamaran.tool.upgrade.file.YamlText.quoted;
 import static java.util.Objects.requireNonNull;
 
 import dev.catamaran.registry.settings.SavedText;
+import dev.catamaran.tool.home.ServerJar;
 import dev.catamaran.tool.live.HostNames;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.release.NacosReleases;
@@ -89,6 +90,14 @@ public record HostsInit(
             Facts facts = Facts.parse(output.out());
             if (output.exitCode() != 0) {
                 findings.add(HostsCheck.unreachable(address, destination, output));
+            } else if (facts.text("home").isEmpty() && !facts.text("native").isEmpty()) {
+                String remedy = "start the Java build of the same release on its data first";
+                findings.add(
+                        new Finding(
+                                address,
+                                "no-process",
+                                "it runs " + ServerJar.NATIVE_BUILD,
+                                remedy));
             } else if (facts.text("home").isEmpty()) {
                 String evidence =
                         (destination.isEmpty() ? "the current user" : destination)

@@ -3,6 +3,7 @@ package dev.catamaran.tool.upgrade.hosts;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.catamaran.registry.settings.SavedText;
+import dev.catamaran.tool.home.ServerJar;
 import dev.catamaran.tool.home.Tar;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
@@ -85,7 +86,10 @@ record SoftwareArchive(Path source, String home, Map<String, Entry> entries) {
                         .sorted(Comparator.comparing(String::length))
                         .toList();
         if (homes.isEmpty()) {
-            throw new UnusableException("has no " + marker);
+            boolean isNative =
+                    all.stream().anyMatch(one -> one.name().endsWith(ServerJar.NATIVE_MANIFEST));
+            throw new UnusableException(
+                    isNative ? "holds " + ServerJar.NATIVE_BUILD : "has no " + marker);
         }
         String home = homes.get(0);
         if (!homes.stream().allMatch(other -> other.startsWith(home))) {

@@ -15,5 +15,6 @@ for proc in /proc/[0-9]*; do
   done
   exit 0
 done
+[ ! -f /home/nacos/target/aot-manifest.properties ] || echo 'it is a native build' >&2
 echo 'no Nacos process runs in the container' >&2
 exit 1

@@ -22,6 +22,7 @@ discover() {
     local file pid candidates=() inode folder on_path
     for file in $(grep -lsz '^-Dnacos\.home=' /proc/[0-9]*/cmdline); do
         pid=${file#/proc/}
+        ! grep -qsz '/target/nacos-server$' "$file" || echo native=1
         grep -qszE '(^|/)java$' "$file" && candidates+=("${pid%/cmdline}")
     done
     inode=$(sockets 0A | awk '{ print $2; exit }')

@@ -2,9 +2,11 @@ package dev.catamaran.tool.upgrade.container;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.catamaran.tool.upgrade.plan.Finding;
 import dev.catamaran.tool.upgrade.traffic.Bash;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
@@ -68,6 +70,19 @@ class ContainerScriptsTest {
         shell.text("touch conf/a.properties data/b");
         assertThat(shell.text(Bash.script("container/list-files.sh")))
                 .matches(".*/proc/7\n.*\n\\d+ .*/conf/a.properties\n");
+    }
+
+    @Test
+    void aNativeBuildIsNamedAsImageAndAsRunningServer() throws Exception {
+        shell.text("mkdir target; touch target/aot-manifest.properties");
+
+        assertThatThrownBy(shell::nacosVersion).hasMessageContaining("a native build");
+        assertThatThrownBy(() -> shell.text(Bash.script("container/list-files.sh")))
+                .isInstanceOfSatisfying(
+                        IOException.class,
+                        failure ->
+                                assertThat(ContainerSettings.unreadable("a", failure).evidence())
+                                        .contains("a native build"));
     }
 
     @Test

@@ -355,6 +355,14 @@ script-refuses=1
     }
 
     @Test
+    void aNativeBuildIsNamedAsSuch(@TempDir Path folder) throws Exception {
+        Files.createFile(
+                Files.createDirectory(folder.resolve("target")).resolve("aot-manifest.properties"));
+
+        assertThat(archiveFinding(folder).orElseThrow().evidence()).contains("a native build");
+    }
+
+    @Test
     void aMissingOrCutOffArchiveIsAFinding(@TempDir Path folder) throws Exception {
         Path zip = Files.writeString(folder.resolve("nacos.zip"), "PK\3\4");
         Path cutOff =
