@@ -108,7 +108,7 @@
     <!-- Without nodelay, the JDK's HTTP server, which the fakes use, delays each answer by 40 ms. -->
     <test.jvm.args>-Xmx1g -Duser.language=en -Duser.country=US -Dsun.net.httpserver.nodelay=true ${test.jvm.tuning}</test.jvm.args>
     <!-- Short runs end before the optimizing compiler pays for the processor time that it takes. -->
-    <test.jvm.tuning>-Xms512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1</test.jvm.tuning>
+    <test.jvm.tuning>-Xms512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</test.jvm.tuning>
     <jqwik.tries>150</jqwik.tries>
     <!-- The test levels, by JUnit tag; CONTRIBUTING.md describes them. -->
     <tests.excluded>full</tests.excluded>

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 
 /** Ephemeral instances over HTTP at one whole member. */
-@Tag("slow")
+@Tag("full")
 class EphemeralMemberTest {
     private static final String INSTANCE = "/nacos/v1/ns/instance";
     private static final String DATUM =

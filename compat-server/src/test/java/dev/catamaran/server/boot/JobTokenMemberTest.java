@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A member that the driver has started in a cluster without authentication. */
-@Tag("slow")
+@Tag("full")
 class JobTokenMemberTest {
     private static final String TOKEN = "0123456789abcdef";
     private static final String SWITCHES = "/nacos/v1/ns/operator/switches";

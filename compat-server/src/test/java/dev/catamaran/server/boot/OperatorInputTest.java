@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** One member on a 1.x home with damaged records, called with the mistakes that people make. */
-@Tag("slow")
+@Tag("full")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class OperatorInputTest {
     private static final String NS = "/nacos/v1/ns/";

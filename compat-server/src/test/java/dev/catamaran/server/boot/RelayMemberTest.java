@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
 
 /** A whole member with logins on and a context path of its own, before a scripted upstream. */
-@Tag("slow")
+@Tag("full")
 class RelayMemberTest {
 
     private static final String ADMIN_TOKEN = "an-admin-token-for-this-test";

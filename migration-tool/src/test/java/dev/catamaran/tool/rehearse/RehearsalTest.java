@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The rehearsal with processes that look like members and are killed like members. */
-@Tag("slow")
+@Tag("full")
 class RehearsalTest {
 
     private static final List<Step> STEPS =

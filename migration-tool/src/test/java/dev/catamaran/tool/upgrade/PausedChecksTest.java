@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.catamaran.tool.upgrade.driver.Driver.Outcome;
 import dev.catamaran.tool.upgrade.driver.Driver.Result;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,6 +24,7 @@ class PausedChecksTest {
 
     @ParameterizedTest
     @CsvSource({"1.4.6, true", "1.4.6, false", "2.2.3, true", "2.4.3, true"})
+    @Tag("full")
     void theChecksRunAgainFiveMinutesAfterAKill(String release, boolean nodesRunTimers) {
         boolean killed = true;
         for (int change = 0; killed; change += 7) {

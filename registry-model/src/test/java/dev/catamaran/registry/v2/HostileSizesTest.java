@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Nothing that a decoder is given may end a process with a heap of 512 MB. */
-@Tag("slow")
+@Tag("full")
 class HostileSizesTest {
 
     @Test

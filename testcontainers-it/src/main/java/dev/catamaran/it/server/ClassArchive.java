@@ -39,6 +39,10 @@ public final class ClassArchive {
      * @throws IOException if the cache cannot be written
      */
     public static synchronized String option(String jars) throws IOException {
+        if (!Boolean.getBoolean("catamaran.full")) {
+            // making an archive takes longer than the few starts of a quick run gain from it
+            return "-Xshare:auto";
+        }
         Path folder = ClassPaths.here().archives().resolve(Integer.toHexString(jars.hashCode()));
         return new ClassArchive(Files.createDirectories(folder), jars).option();
     }

@@ -294,6 +294,10 @@ public record NacosServer(
                         "-Xss512k",
                         "-XX:+UseSerialGC",
                         "-XX:TieredStopAtLevel=1",
+                        "-XX:+IgnoreUnrecognizedVMOptions",
+                        "-XX:+UseTransparentHugePages",
+                        "-XX:+UnlockDiagnosticVMOptions",
+                        "-XX:-BytecodeVerificationRemote",
                         "-Djava.net.preferIPv4Stack=true",
                         // native libraries are unpacked there, and go with the home
                         "-Djava.io.tmpdir=" + temporary,

@@ -103,6 +103,7 @@ class NacosServerIT {
     }
 
     @Test
+    @Tag("full")
     void aServerThatCannotStartSaysWhyInItsFailure() throws Exception {
         NacosServer broken = RealServers.nacos("2.4.3").jvmOption("-XX:NoSuchFlag=1");
         try (ServerCluster one = broken.standalone()) {

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.slf4j.LoggerFactory;
 
 /** Replay one seed with {@code -Dcatamaran.sim.from=SEED -Dcatamaran.sim.seeds=1}. */
-@Tag("slow")
+@Tag("full")
 class LeaseSimulationTest {
     @TempDir Path homes;
 

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A member of ours whose address real 1.4 servers have among the voters of their group. */
-@Tag("slow")
+@Tag("full")
 class BesideRealVotersTest {
 
     @TempDir Path root;

@@ -95,6 +95,7 @@ class DatumReadsTest {
 
     /** Each part goes on after the last one, and there is always another. */
     @Test
+    @Tag("full")
     void anInventoryWithoutAnEndIsRefused() {
         endless = true;
         assertThatThrownBy(() -> reads(0, 0).all(MEMBER, () -> {}).join())

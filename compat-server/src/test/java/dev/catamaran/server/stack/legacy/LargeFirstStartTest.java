@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three stacks start on large homes of Nacos 1.x that differ in a few records. */
-@Tag("slow")
+@Tag("full")
 class LargeFirstStartTest {
     private static final List<String> MEMBERS =
             List.of("127.0.0.1:8848", "127.0.0.1:8858", "127.0.0.1:8868");

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.util.FileSystemUtils;
 
 /** Three stacks in one JVM, with real clocks, files and wire forms. */
-@Tag("slow")
+@Tag("full")
 class LegacyStackTest {
 
     private static final List<String> MEMBERS =

@@ -32,7 +32,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The tool in a process of its own, killed (kill -9) at a chosen write, then told to resume. */
-@Tag("slow")
+@Tag("full")
 class KilledMigrationTest {
 
     private static final RecordSet RECORDS = SomeRecords.many(30);

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A disk that fails or is full at any moment: the old or the new state, and a rerun succeeds. */
-@Tag("slow")
+@Tag("full")
 class BrokenDiskTest {
 
     private static final String FULL = "No space left on device";

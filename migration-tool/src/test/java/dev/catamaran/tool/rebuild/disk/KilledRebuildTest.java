@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** kill -9 at every point: the old or the new state to the byte, and a rerun succeeds. */
-@Tag("slow")
+@Tag("full")
 class KilledRebuildTest {
 
     private static final Set<Point> OF_UNDO =

@@ -3,6 +3,7 @@ package dev.catamaran.tool.upgrade.hosts;
 import dev.catamaran.tool.release.Strategy;
 import dev.catamaran.tool.upgrade.Faults.Kind;
 import dev.catamaran.tool.upgrade.Scenario.Direction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class HostsInPlaceScenarioTest extends HostsScenarios {
@@ -14,10 +15,11 @@ class HostsInPlaceScenarioTest extends HostsScenarios {
 
     @Override
     protected String quickRows() {
-        return "single-.*|(staged|offline)-rollback|rolling-(undo|restart)";
+        return "(single|staged)-rollback|rolling-undo";
     }
 
     @Test
+    @Tag("full")
     void anUndoRepeatsTheFailedStopOfAServerThatHangs() throws Exception {
         survives(
                 Kind.KILL_SCRIPT,

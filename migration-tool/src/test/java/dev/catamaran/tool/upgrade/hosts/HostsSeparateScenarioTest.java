@@ -17,7 +17,7 @@ class HostsSeparateScenarioTest extends HostsScenarios {
 
     @Override
     protected String quickRows() {
-        return "(single|rolling)-rollback|(staged|offline)-undo";
+        return "rolling-rollback|offline-undo";
     }
 
     @Test

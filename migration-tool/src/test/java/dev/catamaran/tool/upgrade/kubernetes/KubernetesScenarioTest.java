@@ -59,7 +59,7 @@ class KubernetesScenarioTest extends ScenarioContract {
 
     @Override
     protected int sampleSize(Scenario scenario) {
-        return scenario.options().isEmpty() ? 1 : 0;
+        return scenario.options().isEmpty() && scenario.direction() == Direction.ROLLBACK ? 1 : 0;
     }
 
     @Override
