@@ -144,6 +144,8 @@ final class SimulatedCluster implements ClusterClient, Platform, PlatformInspect
     /** Whether a starting server probes {@link #UNCHECKED} before it has read its settings. */
     boolean probesAtStart;
 
+private final Set<String> probed = new HashSet<>();
+
     Phase phase = Phase.LEGACY;
     Optional<String> hold = Optional.empty();
     List<String> preflight = List.of();
@@ -344,7 +346,12 @@ final class SimulatedCluster implements ClusterClient, Platform, PlatformInspect
         return lost;
     }
 
-    void registerUnchecked() {
+    @Override
+public String probeLog(String address) {
+  return probed.contains(address) ? "2027-01-09 10:08:44,322 INFO serviceName: G@@partner {POS} {IP-DISABLED} invalid: 127.0.0.9:80@DEFAULT, region: unknown, msg: tcp:unable2connect:Connection refused\n" : "";
+}
+
+void registerUnchecked() {
         ClusterRecord defaults =
                 ClusterRecord.ofDefaults(new ClusterKey(UNCHECKED.service(), UNCHECKED.cluster()));
         ClusterRecord unchecked =
@@ -988,9 +995,10 @@ final class SimulatedCluster implements ClusterClient, Platform, PlatformInspect
         machine.process = software;
         machine.starts++;
         content.withoutFiles.remove(machine.address);
-        if (probesAtStart) {
-            setUncheckedHealth(false);
-        }
+        if (probesAtStart && software != Software.CATAMARAN) {
+  setUncheckedHealth(false);
+  probed.add(machine.address);
+}
         if (replaysDeletionOfLock) {
             withoutLock.add(machine.address);
         }

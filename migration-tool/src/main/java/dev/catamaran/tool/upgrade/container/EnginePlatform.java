@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade.container;
 
+import dev.catamaran.tool.upgrade.traffic.ProbeLogScript;
 import static dev.catamaran.tool.upgrade.container.ContainerShell.HOME;
 import static dev.catamaran.tool.upgrade.container.DockerEngine.join;
 
@@ -488,7 +489,12 @@ public abstract class EnginePlatform implements ServerControl {
     }
 
     @Override
-    public Cleanup cleanup() {
+public String probeLog(String address) throws IOException, InterruptedException {
+return shell(address).text(ProbeLogScript.TEXT);
+}
+
+@Override
+public Cleanup cleanup() {
         return new EngineCleanup(this);
     }
 

@@ -1,5 +1,7 @@
 package dev.catamaran.tool.upgrade.gate;
 
+import java.util.function.Predicate;
+import dev.catamaran.tool.upgrade.plan.ProbeLog;
 import dev.catamaran.registry.records.InstanceKey;
 import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.tool.upgrade.job.RunningJob;
@@ -162,6 +164,22 @@ public record EditGate(Observer observer, RunningJob job, Set<String> accepted) 
      * of health only in memory.
      */
     public void restoreHealth() throws IOException, StepFailedException, InterruptedException {
+  restoreHealth(any -> true);
+}
+
+/**
+ * Takes back the probes of a server that has started beside running ones. Applications may have
+ * set a health meanwhile, so only the changes that the server has logged as its own count.
+ */
+public void undoProbes(String node) throws IOException, StepFailedException, InterruptedException {
+  Edits saved = job.store().baseline().edits();
+  if (!saved.health().isEmpty() && !saved.healthToRestoreAt(observer.inventory(node)).isEmpty()) {
+    ProbeLog log = new ProbeLog(observer.retry("the probes of " + node, () -> job.inspector().probeLog(node)));
+    restoreHealth(log::hasChanged);
+  }
+}
+
+private void restoreHealth(Predicate<InstanceRecord> wanted) throws IOException, StepFailedException, InterruptedException {
         Edits saved = job.store().baseline().edits();
         Set<InstanceKey> restored = new HashSet<>();
         Observer.Check same =
@@ -171,7 +189,7 @@ public record EditGate(Observer observer, RunningJob job, Set<String> accepted) 
                             observer.cluster()
                                     .inventories(observer.addresses(), saved.servicesWithHealth())
                                     .values()) {
-                        saved.healthToRestoreAt(node).forEach(one -> changed.put(one.key(), one));
+                        saved.healthToRestoreAt(node).stream().filter(wanted).forEach(one -> changed.put(one.key(), one));
                     }
                     job.cluster()
                             .restarts()

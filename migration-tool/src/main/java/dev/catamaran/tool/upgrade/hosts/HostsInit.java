@@ -107,7 +107,7 @@ public record HostsInit(
             } else {
                 Map<String, String> variables =
                         Map.of("home", facts.text("home"), "user", facts.text("user"));
-                List<String> action = List.of("access-log", AccessLogScript.of(contextPath));
+                List<String> action = List.of("read-log", AccessLogScript.of(contextPath));
                 accessLogs.put(
                         address, HostAction.of(new Ssh(sshConfig), destination, variables, action));
                 HostFindings.unmanaged(address, facts).ifPresent(findings::add);

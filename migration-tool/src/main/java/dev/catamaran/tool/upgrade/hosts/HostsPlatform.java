@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade.hosts;
 
+import dev.catamaran.tool.upgrade.traffic.ProbeLogScript;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.catamaran.registry.settings.ProcessSettings;
@@ -533,11 +534,16 @@ public final class HostsPlatform implements ServerControl {
 
     @Override
     public String accessLog(String address) throws IOException, InterruptedException {
-        return at(address).ask("access-log", AccessLogScript.of(file.contextPath())).outOrFail("");
+        return at(address).ask("read-log", AccessLogScript.of(file.contextPath())).outOrFail("");
     }
 
     @Override
-    public Cleanup cleanup() {
+public String probeLog(String address) throws IOException, InterruptedException {
+return at(address).ask("read-log", ProbeLogScript.TEXT).outOrFail("");
+}
+
+@Override
+public Cleanup cleanup() {
         return new HostsCleanup(nodes());
     }
 

@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade.kubernetes;
 
+import dev.catamaran.tool.upgrade.traffic.ProbeLogScript;
 import static dev.catamaran.tool.upgrade.container.ContainerShell.HOME;
 
 import dev.catamaran.registry.settings.ProcessSettings;
@@ -680,7 +681,12 @@ public final class KubernetesPlatform implements ServerControl {
     }
 
     @Override
-    public Cleanup cleanup() {
+public String probeLog(String address) throws IOException, InterruptedException {
+return api().shell(Kubernetes.pod(address), target.container()).text(ProbeLogScript.TEXT);
+}
+
+@Override
+public Cleanup cleanup() {
         return new KubernetesCleanup(
                 new Kubectl(target.context(), target.namespace()), target, file.addresses());
     }

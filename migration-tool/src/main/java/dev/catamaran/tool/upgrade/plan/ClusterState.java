@@ -198,7 +198,17 @@ public record ClusterState(List<NodeState> nodes) {
                 .toList();
     }
 
-    /** Why the cluster is not ready; empty if every node serves and sees all others as up. */
+    /**
+ * A Nacos server that hears of a group's leader while it still creates that group follows it,
+ * but names none until the next election. The gates' test writes show whether it keeps up.
+ */
+private boolean followsSilently(NodeState node, String group) {
+  return node.runsNacos2OrLater()
+      && node.leaders().values().stream().anyMatch(leader -> !leader.isEmpty())
+      && nodes.stream().anyMatch(peer -> peer.address().equals(peer.leaders().get(group)));
+}
+
+/** Why the cluster is not ready; empty if every node serves and sees all others as up. */
     public List<String> unready(Set<Software> allowed) {
         List<String> problems = new ArrayList<>();
         Set<String> addresses = new TreeSet<>(nodes.stream().map(NodeState::address).toList());
@@ -220,7 +230,7 @@ public record ClusterState(List<NodeState> nodes) {
                         .map(other -> at + " sees " + other + " as " + node.members().get(other))
                         .forEach(problems::add);
                 for (String group : new TreeSet<>(node.leaders().keySet())) {
-                    if ("".equals(node.leaders().get(group))) {
+                    if ("".equals(node.leaders().get(group)) && !followsSilently(node, group)) {
                         problems.add(at + " knows no leader of the raft group " + group);
                     }
                 }

@@ -30,7 +30,12 @@ public interface PlatformInspector {
         return "";
     }
 
-    /** Whether an interrupted start may have launched a server; true if that is unknown. */
+    /** The output of {@code probe-log.sh} beside a running server; empty if no log is found. */
+default String probeLog(String address) throws IOException, InterruptedException {
+  return "";
+}
+
+/** Whether an interrupted start may have launched a server; true if that is unknown. */
     default boolean mayBeStarting(String address) throws InterruptedException {
         return true;
     }

@@ -72,8 +72,9 @@ public record CatchUp(Observer observer, Gate gate, RunningJob job, String node)
         if (observer.file().hasConfigs()) {
             awaitConfigs(job.store().read(Saved.CONFIGS).map(List::of).orElse(List.of()));
         }
-        refreshLists(observer, node);
-        Inventory expected = observer.inventory(peer());
+        gate.edits().undoProbes(node);
+refreshLists(observer, node);
+Inventory expected = observer.inventory(peer());
         Observer.Check agreement =
                 observer.agreement(Baseline.of(List.of(expected)), reading -> List.of());
         String what = node + " to hold the same records and instances as the others";

@@ -28,8 +28,8 @@ server_log() {
     } 2>/dev/null | excerpt || true
 }
 
-# access_log SCRIPT: reduces the running server's access log.
-access_log() {
+# read_log SCRIPT: runs a script that reduces a log of the running server.
+read_log() {
     as_user nice sh -c "$1" sh "/proc/$(pids_of nacos1 | sed -n 1p)"
 }
 
