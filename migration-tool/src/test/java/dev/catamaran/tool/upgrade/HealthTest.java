@@ -54,32 +54,34 @@ class HealthTest {
     }
 
     @ParameterizedTest
-@ValueSource(booleans = {false, true})
-void theProbeOfAServerThatStartsBesideOthersIsTakenBack(boolean staged) {
-  Simulation run = withUnchecked(staged ? new Simulation(1) : SwapTest.cluster(1, "2.2.3", "2.5.1"));
-  run.cluster.probesAtStart = true;
+    @ValueSource(booleans = {false, true})
+    void theProbeOfAServerThatStartsBesideOthersIsTakenBack(boolean staged) {
+        Simulation run =
+                withUnchecked(staged ? new Simulation(1) : SwapTest.cluster(1, "2.2.3", "2.5.1"));
+        run.cluster.probesAtStart = true;
 
-  Result result = run.upgrade();
+        Result result = run.upgrade();
 
-  assertThat(result.outcome()).as(result.message()).isEqualTo(Outcome.UPGRADED);
-  assertThat(run.cluster.isUncheckedHealthy()).isTrue();
-}
-
-@Test
-void aChangeDuringARollsRestartThatNoProbeMadeIsNotTakenBack() {
-  Simulation run = withUnchecked(SwapTest.cluster(1, "2.2.3", "2.5.1"));
-  run.cluster.hook = what -> {
-    if (what.startsWith("after before-node")) {
-      run.cluster.setUncheckedHealth(false);
+        assertThat(result.outcome()).as(result.message()).isEqualTo(Outcome.UPGRADED);
+        assertThat(run.cluster.isUncheckedHealthy()).isTrue();
     }
-  };
 
-  assertThat(run.upgrade().message()).contains("was healthy, and is now unhealthy");
-  assertThat(run.cluster.isUncheckedHealthy()).isFalse();
-}
+    @Test
+    void aChangeDuringARollsRestartThatNoProbeMadeIsNotTakenBack() {
+        Simulation run = withUnchecked(SwapTest.cluster(1, "2.2.3", "2.5.1"));
+        run.cluster.hook =
+                what -> {
+                    if (what.startsWith("after before-node")) {
+                        run.cluster.setUncheckedHealth(false);
+                    }
+                };
 
-@Test
-void aChangeJustBeforeTheOutageIsKept() {
+        assertThat(run.upgrade().message()).contains("was healthy, and is now unhealthy");
+        assertThat(run.cluster.isUncheckedHealthy()).isFalse();
+    }
+
+    @Test
+    void aChangeJustBeforeTheOutageIsKept() {
         Simulation run = withUnchecked(SwapTest.single(1));
         run.cluster.hook =
                 what -> {

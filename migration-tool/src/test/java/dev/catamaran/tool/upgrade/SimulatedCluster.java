@@ -144,7 +144,7 @@ final class SimulatedCluster implements ClusterClient, Platform, PlatformInspect
     /** Whether a starting server probes {@link #UNCHECKED} before it has read its settings. */
     boolean probesAtStart;
 
-private final Set<String> probed = new HashSet<>();
+    private final Set<String> probed = new HashSet<>();
 
     Phase phase = Phase.LEGACY;
     Optional<String> hold = Optional.empty();
@@ -347,11 +347,15 @@ private final Set<String> probed = new HashSet<>();
     }
 
     @Override
-public String probeLog(String address) {
-  return probed.contains(address) ? "2027-01-09 10:08:44,322 INFO serviceName: G@@partner {POS} {IP-DISABLED} invalid: 127.0.0.9:80@DEFAULT, region: unknown, msg: tcp:unable2connect:Connection refused\n" : "";
-}
+    public String probeLog(String address) {
+        return probed.contains(address)
+                ? "2027-01-09 10:08:44,322 INFO serviceName: G@@partner {POS} {IP-DISABLED}"
+                        + " invalid: 127.0.0.9:80@DEFAULT, region: unknown, msg:"
+                        + " tcp:unable2connect:Connection refused\n"
+                : "";
+    }
 
-void registerUnchecked() {
+    void registerUnchecked() {
         ClusterRecord defaults =
                 ClusterRecord.ofDefaults(new ClusterKey(UNCHECKED.service(), UNCHECKED.cluster()));
         ClusterRecord unchecked =
@@ -996,9 +1000,9 @@ void registerUnchecked() {
         machine.starts++;
         content.withoutFiles.remove(machine.address);
         if (probesAtStart && software != Software.CATAMARAN) {
-  setUncheckedHealth(false);
-  probed.add(machine.address);
-}
+            setUncheckedHealth(false);
+            probed.add(machine.address);
+        }
         if (replaysDeletionOfLock) {
             withoutLock.add(machine.address);
         }

@@ -214,7 +214,6 @@ final class Workload {
         Sdks updated = Sdks.connect(CLIENT_2, folder, login);
         updated.warmUp("first-publish");
         sdks = updated;
-        subscribe();
         registerSteady(false);
         deployments.get(0).finish();
         // the servers replicate the new registrations, and the calls under way end
@@ -222,7 +221,10 @@ final class Workload {
         for (Instance instance : steady) {
             old.provider().deregisterEphemeral(instance.service(), instance.ip(), PORT);
         }
+        // until then, a list shows each instance once for each of its clients
+        clock.idle(REPLICATION);
         old.close();
+        subscribe();
     }
 
     private void start(Background background) throws IOException {

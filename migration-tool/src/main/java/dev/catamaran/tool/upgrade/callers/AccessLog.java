@@ -23,6 +23,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -184,16 +185,39 @@ public record AccessLog(List<LoggedCall> calls, List<String> gaps, Duration cove
 
     /**
      * The calls of 1.x SDKs that have been updated since: they have stopped, and only gRPC clients
-     * are connected from their address.
+     * are connected from their address. A member has passed their config calls on from one of the
+     * servers' addresses.
      */
-    public List<LoggedCall> ofUpdatedSdks(List<Client> connected, Instant now) {
+    public List<LoggedCall> ofUpdatedSdks(
+            List<Client> connected, List<String> servers, Instant now) {
         Set<String> updated = new HashSet<>();
         connected.stream().filter(Client::grpc).forEach(one -> updated.add(one.address()));
         connected.stream().filter(one -> !one.grpc()).forEach(one -> updated.remove(one.address()));
-        return calls.stream()
-                .filter(call -> call.userAgent().matches("Nacos-\\S+-Client:v?1\\..*"))
-                .filter(call -> updated.contains(call.address()))
-                .filter(call -> call.lastSeen().filter(now.minus(SDK_SILENCE)::isAfter).isPresent())
+        updated.retainAll(
+                calls.stream()
+                        .filter(LoggedCall::isOfOldSdk)
+                        .map(LoggedCall::address)
+                        .collect(Collectors.toSet()));
+        List<LoggedCall> ended =
+                calls.stream()
+                        .filter(call -> call.isOfOldSdk() || call.mayBeOfOldConfigClient())
+                        .filter(
+                                call ->
+                                        call.lastSeen()
+                                                .filter(now.minus(SDK_SILENCE)::isAfter)
+                                                .isPresent())
+                        .toList();
+        Set<String> agents =
+                ended.stream()
+                        .filter(call -> updated.contains(call.address()))
+                        .map(LoggedCall::userAgent)
+                        .collect(Collectors.toSet());
+        return ended.stream()
+                .filter(
+                        call ->
+                                updated.contains(call.address())
+                                        || (agents.contains(call.userAgent())
+                                                && call.client().runsBeside(servers)))
                 .toList();
     }
 

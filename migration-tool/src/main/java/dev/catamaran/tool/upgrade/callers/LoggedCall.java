@@ -85,6 +85,17 @@ public record LoggedCall(
                 : !userAgent.startsWith("Nacos-Java-Client");
     }
 
+    /** Whether only an SDK of 1.x sends this. */
+    boolean isOfOldSdk() {
+        return userAgent.matches("Nacos-\\S+-Client:v?1\\..*")
+                || path.equals("/v1/cs/configs/listener");
+    }
+
+    /** The config client of the Java SDK 1.x sends the user agent of Java itself. */
+    boolean mayBeOfOldConfigClient() {
+        return userAgent.startsWith("Java/") && path.matches("/v1/(cs/configs|auth/users/login)");
+    }
+
     public Client client() {
         return Client.of(address, userAgent, false);
     }

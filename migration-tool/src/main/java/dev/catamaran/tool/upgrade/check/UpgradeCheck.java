@@ -180,6 +180,7 @@ public record UpgradeCheck(
                 List<LoggedCall> past =
                         accessLog.ofUpdatedSdks(
                                 listed.orElse(List.of()),
+                                observer.addresses(),
                                 Instant.ofEpochMilli(observer.ticker().nowMs()));
                 accessLog = accessLog.without(past);
                 result = result.withNotes(updatedSdksNote(past));

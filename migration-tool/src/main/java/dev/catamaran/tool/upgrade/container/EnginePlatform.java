@@ -1,6 +1,5 @@
 package dev.catamaran.tool.upgrade.container;
 
-import dev.catamaran.tool.upgrade.traffic.ProbeLogScript;
 import static dev.catamaran.tool.upgrade.container.ContainerShell.HOME;
 import static dev.catamaran.tool.upgrade.container.DockerEngine.join;
 
@@ -33,6 +32,7 @@ import dev.catamaran.tool.upgrade.settings.SettingsControl;
 import dev.catamaran.tool.upgrade.traffic.AccessLogScript;
 import dev.catamaran.tool.upgrade.traffic.Bash;
 import dev.catamaran.tool.upgrade.traffic.PacketFilter;
+import dev.catamaran.tool.upgrade.traffic.ProbeLogScript;
 import dev.catamaran.tool.upgrade.traffic.ScriptedSettings;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -489,12 +489,12 @@ public abstract class EnginePlatform implements ServerControl {
     }
 
     @Override
-public String probeLog(String address) throws IOException, InterruptedException {
-return shell(address).text(ProbeLogScript.TEXT);
-}
+    public String probeLog(String address) throws IOException, InterruptedException {
+        return shell(address).text(ProbeLogScript.TEXT);
+    }
 
-@Override
-public Cleanup cleanup() {
+    @Override
+    public Cleanup cleanup() {
         return new EngineCleanup(this);
     }
 

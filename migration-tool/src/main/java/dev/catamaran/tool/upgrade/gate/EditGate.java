@@ -1,7 +1,5 @@
 package dev.catamaran.tool.upgrade.gate;
 
-import java.util.function.Predicate;
-import dev.catamaran.tool.upgrade.plan.ProbeLog;
 import dev.catamaran.registry.records.InstanceKey;
 import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.tool.upgrade.job.RunningJob;
@@ -10,6 +8,7 @@ import dev.catamaran.tool.upgrade.observer.Observer;
 import dev.catamaran.tool.upgrade.plan.Baseline;
 import dev.catamaran.tool.upgrade.plan.Edits;
 import dev.catamaran.tool.upgrade.plan.Inventory;
+import dev.catamaran.tool.upgrade.plan.ProbeLog;
 import dev.catamaran.tool.upgrade.plan.RecordChanges;
 import dev.catamaran.tool.upgrade.port.StepFailedException;
 import java.io.IOException;
@@ -20,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * Compares and restores the weights, offline flags and service settings that operators have set.
@@ -164,22 +164,28 @@ public record EditGate(Observer observer, RunningJob job, Set<String> accepted) 
      * of health only in memory.
      */
     public void restoreHealth() throws IOException, StepFailedException, InterruptedException {
-  restoreHealth(any -> true);
-}
+        restoreHealth(any -> true);
+    }
 
-/**
- * Takes back the probes of a server that has started beside running ones. Applications may have
- * set a health meanwhile, so only the changes that the server has logged as its own count.
- */
-public void undoProbes(String node) throws IOException, StepFailedException, InterruptedException {
-  Edits saved = job.store().baseline().edits();
-  if (!saved.health().isEmpty() && !saved.healthToRestoreAt(observer.inventory(node)).isEmpty()) {
-    ProbeLog log = new ProbeLog(observer.retry("the probes of " + node, () -> job.inspector().probeLog(node)));
-    restoreHealth(log::hasChanged);
-  }
-}
+    /**
+     * Takes back the probes of a server that has started beside running ones. Applications may have
+     * set a health meanwhile, so only the changes that the server has logged as its own count.
+     */
+    public void undoProbes(String node)
+            throws IOException, StepFailedException, InterruptedException {
+        Edits saved = job.store().baseline().edits();
+        if (!saved.health().isEmpty()
+                && !saved.healthToRestoreAt(observer.inventory(node)).isEmpty()) {
+            ProbeLog log =
+                    new ProbeLog(
+                            observer.retry(
+                                    "the probes of " + node, () -> job.inspector().probeLog(node)));
+            restoreHealth(log::hasChanged);
+        }
+    }
 
-private void restoreHealth(Predicate<InstanceRecord> wanted) throws IOException, StepFailedException, InterruptedException {
+    private void restoreHealth(Predicate<InstanceRecord> wanted)
+            throws IOException, StepFailedException, InterruptedException {
         Edits saved = job.store().baseline().edits();
         Set<InstanceKey> restored = new HashSet<>();
         Observer.Check same =
@@ -189,7 +195,9 @@ private void restoreHealth(Predicate<InstanceRecord> wanted) throws IOException,
                             observer.cluster()
                                     .inventories(observer.addresses(), saved.servicesWithHealth())
                                     .values()) {
-                        saved.healthToRestoreAt(node).stream().filter(wanted).forEach(one -> changed.put(one.key(), one));
+                        saved.healthToRestoreAt(node).stream()
+                                .filter(wanted)
+                                .forEach(one -> changed.put(one.key(), one));
                     }
                     job.cluster()
                             .restarts()

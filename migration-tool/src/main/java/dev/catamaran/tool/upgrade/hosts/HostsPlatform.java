@@ -1,6 +1,5 @@
 package dev.catamaran.tool.upgrade.hosts;
 
-import dev.catamaran.tool.upgrade.traffic.ProbeLogScript;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.catamaran.registry.settings.ProcessSettings;
@@ -34,6 +33,7 @@ import dev.catamaran.tool.upgrade.process.Ssh;
 import dev.catamaran.tool.upgrade.settings.SettingsControl;
 import dev.catamaran.tool.upgrade.traffic.AccessLogScript;
 import dev.catamaran.tool.upgrade.traffic.PacketFilter;
+import dev.catamaran.tool.upgrade.traffic.ProbeLogScript;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -538,12 +538,12 @@ public final class HostsPlatform implements ServerControl {
     }
 
     @Override
-public String probeLog(String address) throws IOException, InterruptedException {
-return at(address).ask("read-log", ProbeLogScript.TEXT).outOrFail("");
-}
+    public String probeLog(String address) throws IOException, InterruptedException {
+        return at(address).ask("read-log", ProbeLogScript.TEXT).outOrFail("");
+    }
 
-@Override
-public Cleanup cleanup() {
+    @Override
+    public Cleanup cleanup() {
         return new HostsCleanup(nodes());
     }
 

@@ -1,6 +1,5 @@
 package dev.catamaran.tool.upgrade.kubernetes;
 
-import dev.catamaran.tool.upgrade.traffic.ProbeLogScript;
 import static dev.catamaran.tool.upgrade.container.ContainerShell.HOME;
 
 import dev.catamaran.registry.settings.ProcessSettings;
@@ -34,6 +33,7 @@ import dev.catamaran.tool.upgrade.settings.SettingsControl;
 import dev.catamaran.tool.upgrade.settings.StoredVariables;
 import dev.catamaran.tool.upgrade.traffic.AccessLogScript;
 import dev.catamaran.tool.upgrade.traffic.Bash;
+import dev.catamaran.tool.upgrade.traffic.ProbeLogScript;
 import dev.catamaran.tool.upgrade.traffic.ScriptedSettings;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -681,12 +681,12 @@ public final class KubernetesPlatform implements ServerControl {
     }
 
     @Override
-public String probeLog(String address) throws IOException, InterruptedException {
-return api().shell(Kubernetes.pod(address), target.container()).text(ProbeLogScript.TEXT);
-}
+    public String probeLog(String address) throws IOException, InterruptedException {
+        return api().shell(Kubernetes.pod(address), target.container()).text(ProbeLogScript.TEXT);
+    }
 
-@Override
-public Cleanup cleanup() {
+    @Override
+    public Cleanup cleanup() {
         return new KubernetesCleanup(
                 new Kubectl(target.context(), target.namespace()), target, file.addresses());
     }

@@ -199,16 +199,17 @@ public record ClusterState(List<NodeState> nodes) {
     }
 
     /**
- * A Nacos server that hears of a group's leader while it still creates that group follows it,
- * but names none until the next election. The gates' test writes show whether it keeps up.
- */
-private boolean followsSilently(NodeState node, String group) {
-  return node.runsNacos2OrLater()
-      && node.leaders().values().stream().anyMatch(leader -> !leader.isEmpty())
-      && nodes.stream().anyMatch(peer -> peer.address().equals(peer.leaders().get(group)));
-}
+     * A Nacos server that hears of a group's leader while it still creates that group follows it,
+     * but names none until the next election. The gates' test writes show whether it keeps up.
+     */
+    private boolean followsSilently(NodeState node, String group) {
+        return node.runsNacos2OrLater()
+                && node.leaders().values().stream().anyMatch(leader -> !leader.isEmpty())
+                && nodes.stream()
+                        .anyMatch(peer -> peer.address().equals(peer.leaders().get(group)));
+    }
 
-/** Why the cluster is not ready; empty if every node serves and sees all others as up. */
+    /** Why the cluster is not ready; empty if every node serves and sees all others as up. */
     public List<String> unready(Set<Software> allowed) {
         List<String> problems = new ArrayList<>();
         Set<String> addresses = new TreeSet<>(nodes.stream().map(NodeState::address).toList());

@@ -6,11 +6,17 @@ import dev.catamaran.registry.records.InstanceRecord;
 /** The lines in which a Nacos has logged that one of its probes changed an instance's health. */
 public record ProbeLog(String text) {
 
-  /** Whether a probe has taken this health away from its instance. */
-  public boolean hasChanged(InstanceRecord before) {
-    InstanceKey key = before.key();
-    return text.contains("serviceName: %s@@%s {POS} %s: %s:%d@%s,".formatted(
-        key.service().group(), key.service().name(),
-        before.healthy() ? "{IP-DISABLED} invalid" : "{IP-ENABLED} valid", key.ip(), key.port(), key.cluster()));
-  }
+    /** Whether a probe has taken this health away from its instance. */
+    public boolean hasChanged(InstanceRecord before) {
+        InstanceKey key = before.key();
+        return text.contains(
+                "serviceName: %s@@%s {POS} %s: %s:%d@%s,"
+                        .formatted(
+                                key.service().group(),
+                                key.service().name(),
+                                before.healthy() ? "{IP-DISABLED} invalid" : "{IP-ENABLED} valid",
+                                key.ip(),
+                                key.port(),
+                                key.cluster()));
+    }
 }

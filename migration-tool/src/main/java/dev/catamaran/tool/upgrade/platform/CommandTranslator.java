@@ -167,16 +167,16 @@ public final class CommandTranslator implements Platform {
             AccessLog log =
                     AccessLog.read(
                             nodes, control::accessLog, context.ticker()::nowMs, context.log());
-            // no plugin lets such a target serve the SDKs of 1.x, and the check has judged them
-            boolean skipsOldSdks = Trait.LACKS_ADAPTER.test(control.target());
+            // no plugin lets such a target serve the earlier APIs, and the check has judged their
+            // callers
+            boolean lacksOldApis = Trait.LACKS_ADAPTER.test(control.target());
             context.trial()
                     .select(
                             log.calls().stream()
                                     .filter(
                                             call ->
-                                                    !skipsOldSdks
-                                                            || call.mayReadAnyField()
-                                                            || !call.path().startsWith("/v1/"))
+                                                    !lacksOldApis
+                                                            || !call.path().matches("/v[12]/.*"))
                                     .toList());
             if (!log.gaps().isEmpty()) {
                 String note = "the calls of scripts, which only an access log shows.";

@@ -31,11 +31,11 @@ public interface PlatformInspector {
     }
 
     /** The output of {@code probe-log.sh} beside a running server; empty if no log is found. */
-default String probeLog(String address) throws IOException, InterruptedException {
-  return "";
-}
+    default String probeLog(String address) throws IOException, InterruptedException {
+        return "";
+    }
 
-/** Whether an interrupted start may have launched a server; true if that is unknown. */
+    /** Whether an interrupted start may have launched a server; true if that is unknown. */
     default boolean mayBeStarting(String address) throws InterruptedException {
         return true;
     }

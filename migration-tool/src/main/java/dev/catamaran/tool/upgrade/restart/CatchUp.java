@@ -73,8 +73,8 @@ public record CatchUp(Observer observer, Gate gate, RunningJob job, String node)
             awaitConfigs(job.store().read(Saved.CONFIGS).map(List::of).orElse(List.of()));
         }
         gate.edits().undoProbes(node);
-refreshLists(observer, node);
-Inventory expected = observer.inventory(peer());
+        refreshLists(observer, node);
+        Inventory expected = observer.inventory(peer());
         Observer.Check agreement =
                 observer.agreement(Baseline.of(List.of(expected)), reading -> List.of());
         String what = node + " to hold the same records and instances as the others";

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -84,8 +85,28 @@ class AccessLogTest {
                         Client.of("127.0.0.2", "", true),
                         Client.of("127.0.0.2", "", false));
 
-        assertThat(log.ofUpdatedSdks(connected, NOW)).containsExactly(updated);
+        assertThat(log.ofUpdatedSdks(connected, List.of(), NOW)).containsExactly(updated);
         assertThat(log.without(List.of(updated)).calls()).hasSize(4).doesNotContain(updated);
+    }
+
+    @Test
+    void theConfigCallsOfAnUpdatedSdkCountAlsoWhereAMemberHasPassedThemOn() {
+        List<LoggedCall> ofSdk =
+                List.of(
+                        called("127.0.0.2", "Nacos-Java-Client:v1.4.7", 3),
+                        called("127.0.0.2", "Java/17", 3),
+                        called("127.0.0.11", "Java/17", 3));
+        List<LoggedCall> ofScripts =
+                List.of(called("127.0.0.3", "Java/17", 3), called("127.0.0.11", "Java/21", 3));
+        AccessLog log =
+                new AccessLog(
+                        Stream.concat(ofSdk.stream(), ofScripts.stream()).toList(),
+                        List.of(),
+                        Duration.ZERO);
+        List<Client> connected =
+                List.of(Client.of("127.0.0.2", "", true), Client.of("127.0.0.3", "", true));
+
+        assertThat(log.ofUpdatedSdks(connected, List.of("127.0.0.11:8848"), NOW)).isEqualTo(ofSdk);
     }
 
     private static LoggedCall called(String address, String agent, int minutesAgo) {
