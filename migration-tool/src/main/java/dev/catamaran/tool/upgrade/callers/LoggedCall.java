@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade.callers;
 
+import dev.catamaran.tool.live.nacos.replay.PublicRoutes;
 import dev.catamaran.tool.live.nacos.replay.ReadRequest;
 import dev.catamaran.tool.upgrade.plan.Client;
 import java.time.Instant;
@@ -87,13 +88,12 @@ public record LoggedCall(
 
     /** Whether only an SDK of 1.x sends this. */
     boolean isOfOldSdk() {
-        return userAgent.matches("Nacos-\\S+-Client:v?1\\..*")
-                || path.equals("/v1/cs/configs/listener");
+        return userAgent.matches("Nacos-\\S+-Client:v?1\\..*") || PublicRoutes.isLongPoll(path);
     }
 
     /** The config client of the Java SDK 1.x sends the user agent of Java itself. */
     boolean mayBeOfOldConfigClient() {
-        return userAgent.startsWith("Java/") && path.matches("/v1/(cs/configs|auth/users/login)");
+        return userAgent.startsWith("Java/") && PublicRoutes.isOfOldConfigClient(path);
     }
 
     public Client client() {

@@ -54,6 +54,16 @@ public final class PublicRoutes {
                 : Optional.empty();
     }
 
+    /** Only the config clients of 1.x call this. */
+    public static boolean isLongPoll(String path) {
+        return path.equals("/v1/cs/configs/listener");
+    }
+
+    /** The other paths that a config client of 1.x calls. */
+    public static boolean isOfOldConfigClient(String path) {
+        return path.matches("/v1/(cs/configs|auth/users/login)");
+    }
+
     public static boolean isNaming(String path) {
         return path.matches("/v[12]/ns/.*");
     }
