@@ -176,7 +176,7 @@ public final class NacosApi implements AutoCloseable {
         // only the answer to an unknown route names its path
         Optional<V3Call> moved =
                 V3Call.of(method, path, parameters)
-                        .filter(any -> reply.status() == 404 && reply.text().contains(path));
+                        .filter(any -> !reply.isOk() && reply.text().contains(path));
         return moved.isEmpty()
                 ? reply
                 : moved.get()
