@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -72,6 +73,17 @@ final class DockerSetup extends ContainerSetup {
         if (!overSsh) {
             optionsBefore = runOptions();
         }
+    }
+
+    /**
+     * The image of Nacos 3.x prints its secrets, and a rollback gives it the operator's variables.
+     */
+    @Override
+    List<Path> filesWithoutSecrets() throws IOException {
+        boolean isOriginal = row.from().startsWith("3.") && row.direction().equals("rollback");
+        return super.filesWithoutSecrets().stream()
+                .filter(file -> !isOriginal || !file.startsWith(logs()))
+                .toList();
     }
 
     private String runOptions() throws IOException {

@@ -110,8 +110,9 @@ final class SecretSearch {
     }
 
     /** The output of containers and of the harness has a search of its own. */
-    private static boolean isLogFile(Path file) {
-        return Files.exists(file.resolveSibling("nacos.log"));
+    private boolean isLogFile(Path file) {
+        return !file.getParent().equals(run.logs())
+                && Files.exists(file.resolveSibling("nacos.log"));
     }
 
     private List<Path> takenByGit() throws IOException {
