@@ -115,6 +115,7 @@ fill() {
     used=$(kubectl describe node | awk '$1 == "cpu" && $2 ~ /^[0-9]+m?$/ { print ($2 ~ /m/ ? $2 + 0 : $2 * 1000) }')
     free=$(($(kubectl get node/node -o 'jsonpath={.status.capacity.cpu}') * 1000 - used - SPARE_MILLICORES))
     kubectl apply -f - <<END
+---
 {apiVersion: v1, kind: Pod, metadata: {name: neighbour},
  spec: {containers: [{name: neighbour, image: "$SIDECAR", resources: {requests: {cpu: ${free}m}}}]}}
 END

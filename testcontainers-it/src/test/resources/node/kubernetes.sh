@@ -38,6 +38,7 @@ start_database() {
     fi
     start_database_on_node
     run kubectl apply -f - <<END
+---
 {apiVersion: v1, kind: Service, metadata: {name: mysql}, spec: {ports: [{port: 3306}]}}
 ---
 {apiVersion: discovery.k8s.io/v1, kind: EndpointSlice, addressType: IPv4,
