@@ -38,6 +38,7 @@ class MemberIT {
     private final HttpClient http = HttpClient.newHttpClient();
 
     @Test
+    @Tag("full")
     void keepsAnInstanceThatItAcknowledgedOverAKill() throws Exception {
         List<Integer> ports = PortAllocator.choose(1);
         try (LocalCluster fleet =

@@ -44,7 +44,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** gRPC config connections at the client port, with a scripted server behind it. */
-@Tag("slow")
+@Tag("full")
 class ConfigConnectionTest {
 
     private static final String SETUP = "{\"labels\":{\"module\":\"config\"},\"abilityTable\":{}}";

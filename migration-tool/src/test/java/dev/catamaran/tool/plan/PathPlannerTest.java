@@ -11,6 +11,7 @@ import dev.catamaran.tool.release.Trait;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class PathPlannerTest {
@@ -302,6 +303,7 @@ class PathPlannerTest {
     }
 
     @Test
+    @Tag("full")
     void noPlanEverReadsALogWithAnOlderRocksDbOrJumpsOver22() {
         for (String from : VERSIONS) {
             for (String to : VERSIONS) {

@@ -173,7 +173,7 @@ class SecureTest {
     @CsvSource({"false, 12000", "false, 600000", "true, 12000", "true, 600000"})
     void anotherDriverFinishesAfterAKillAtAnyPoint(boolean inContainers, long delayMs) {
         // most points in containers belong to restarts, whose own tests try them all
-        int stride = (inContainers ? 7 : 1) * (Boolean.getBoolean("catamaran.full") ? 1 : 3);
+        int stride = (inContainers ? 7 : 1) * (Boolean.getBoolean("catamaran.full") ? 1 : 5);
         for (int point = 0; ; point += stride) {
             Simulation first = cluster(inContainers, STOCK);
             if (!first.isKilledAt(point, first::secure)) {

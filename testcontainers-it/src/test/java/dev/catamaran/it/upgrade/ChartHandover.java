@@ -139,7 +139,7 @@ record ChartHandover(KubernetesSetup run) {
                 kubectl create namespace empty
                 kubectl -n empty create service externalname mysql --external-name=mysql.default.svc.cluster.local
                 for n in 0 1 2; do
-                    echo "{apiVersion: v1, kind: PersistentVolume, metadata: {name: empty-$n}, spec: {capacity: {storage: 5Gi},
+                    printf -- '---\\n%%s' "{apiVersion: v1, kind: PersistentVolume, metadata: {name: empty-$n}, spec: {capacity: {storage: 5Gi},
                         accessModes: [ReadWriteOnce], hostPath: {path: $PWD/volumes/empty-$n, type: DirectoryOrCreate}}}" | kubectl apply -f -
                 done
                 { cat $final/nacos2-secret.yaml; echo ---; cat $final/git/volumes.yaml; echo ---; %s; } |

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A member whose upgrade is final from the start, and groups that others have begun. */
-@Tag("slow")
+@Tag("full")
 class JoiningTest {
 
     private static final long EPOCH = 5;

@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three stacks that learn who takes part while they run. */
-@Tag("slow")
+@Tag("full")
 class RulesKeeperTest {
 
     private static final List<String> MEMBERS =

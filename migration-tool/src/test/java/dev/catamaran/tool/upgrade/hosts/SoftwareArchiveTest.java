@@ -22,6 +22,7 @@ import java.util.zip.ZipOutputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.apache.commons.compress.archivers.tar.TarConstants;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -182,6 +183,7 @@ class SoftwareArchiveTest {
     }
 
     @Test
+    @Tag("full")
     void anArchiveBeyondTheLimitsIsRefusedBeforeItIsRead() throws Exception {
         TarArchiveEntry huge = new TarArchiveEntry(JAR);
         huge.setSize(SoftwareArchive.MAX_BYTES + 1);
