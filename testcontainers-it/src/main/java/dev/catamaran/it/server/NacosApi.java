@@ -173,10 +173,10 @@ public final class NacosApi implements AutoCloseable {
         Map<String, String> marked = new HashMap<>(headers);
         marked.put("User-Agent", "Catamaran-Test");
         Reply reply = sendOnce(method, path, parameters, marked);
-        // only the answer to an unknown route names its path
+        // the answer to an unknown route names its path; a server with authentication sends 501
         Optional<V3Call> moved =
                 V3Call.of(method, path, parameters)
-                        .filter(any -> !reply.isOk() && reply.text().contains(path));
+                        .filter(any -> reply.status() == 404 || reply.status() == 501).filter(any -> reply.text().contains(path));
         return moved.isEmpty()
                 ? reply
                 : moved.get()
