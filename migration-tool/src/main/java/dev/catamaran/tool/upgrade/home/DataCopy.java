@@ -47,6 +47,12 @@ public record DataCopy(
     /** From Nacos 3.2 on: the plugins that operators have switched or configured at run time. */
     private static final String PLUGIN_STATE = "plugin";
 
+    /** The folders with a server's limits on calls and connections. */
+    private static final List<String> RULES = List.of("tps", "connection");
+
+    /** The base folder of those rules in the settings of an upgraded single server. */
+    private static final String MOVED_RULES = "upgraded-rules";
+
     /** Nacos writes these again from its database when it starts. */
     private static final Pattern CACHE = Pattern.compile("(tenant-)?(config|beta|tag|gray)-data");
 
@@ -195,12 +201,33 @@ public record DataCopy(
                 done += " Its raft logs were rebuilt and verified.";
             }
         }
-        if (Files.isDirectory(old.resolve(PLUGIN_STATE))
-                && Files.notExists(folder.resolve(PLUGIN_STATE))) {
-            tree(old.resolve(PLUGIN_STATE), folder.resolve(PLUGIN_STATE));
-        }
+        keep(old.resolve(PLUGIN_STATE), folder.resolve(PLUGIN_STATE));
+        keepRules(old, folder);
         DurableFiles.syncTree(folder);
         return done;
+    }
+
+    /**
+     * An upgraded single server reads its rules elsewhere, and its default folder stops old
+     * releases.
+     */
+    private void keepRules(Path old, Path folder) throws IOException {
+        if (Files.isDirectory(old.resolve(MOVED_RULES))) {
+            keep(old.resolve(MOVED_RULES), folder.resolve(MOVED_RULES));
+            return;
+        }
+        Path target =
+                standalonePort.isPresent() ? folder.resolve(MOVED_RULES).resolve("data") : folder;
+        for (String rules : RULES) {
+            keep(old.resolve(rules), target.resolve(rules));
+        }
+    }
+
+    /** Copies a folder of the operator's that a conversion has left out. */
+    private static void keep(Path from, Path to) throws IOException {
+        if (Files.isDirectory(from) && Files.notExists(to)) {
+            tree(from, to);
+        }
     }
 
     /** Copies a file or a folder, without the locks of Derby. */

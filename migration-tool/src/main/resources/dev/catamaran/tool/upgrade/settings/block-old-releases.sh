@@ -15,7 +15,8 @@ to its old release, use catamaran upgrade rollback.
 END
     # Under its old settings, a later single server lacks the writes since its last snapshot. Nacos 2.5
     # fails on a rule that is no JSON, whereas the upgraded settings have moved the rules elsewhere.
-    if [ -d data/upgraded-rules ]; then
+    # A server that still reads the default folder has created data/connection.
+    if [ -d data/upgraded-rules ] && [ ! -d data/connection ]; then
         mkdir -p data/tps
         echo 'Catamaran_has_upgraded_this_data: start the upgraded release, with its settings.' >$rule
     fi

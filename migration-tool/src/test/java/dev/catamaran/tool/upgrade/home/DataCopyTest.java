@@ -71,6 +71,26 @@ class DataCopyTest {
     }
 
     @Test
+    void aSingleServerKeepsItsLimitsThroughTwoUpgrades() throws Exception {
+        DataCopy single = new DataCopy(OptionalInt.of(8848), () -> RecordSet.EMPTY);
+        write(folder.resolve("old/tps/ConfigQuery"), "calls");
+        write(folder.resolve("old/connection/limitRule"), "connections");
+
+        single.toHome(
+                folder.resolve("old"), folder.resolve("first"), NacosReleases.version("2.5.1"));
+        write(folder.resolve("first/data/tps/CONFIG_PUSH_COUNT"), "stops old releases");
+        single.toHome(
+                folder.resolve("first/data"),
+                folder.resolve("second"),
+                NacosReleases.version("2.5.5"));
+
+        Path rules = folder.resolve("second/data/upgraded-rules/data");
+        assertThat(rules.resolve("tps/ConfigQuery")).hasContent("calls");
+        assertThat(rules.resolve("connection/limitRule")).hasContent("connections");
+        assertThat(rules.resolve("tps/CONFIG_PUSH_COUNT")).doesNotExist();
+    }
+
+    @Test
     void theLaterDerbyReturnsAndTheOldOneIsKept() throws Exception {
         write(folder.resolve("old/derby-data/seg0/c1.dat"), "before");
         write(folder.resolve("later/derby-data/seg0/c1.dat"), "since");
