@@ -176,7 +176,8 @@ public final class NacosApi implements AutoCloseable {
         // the answer to an unknown route names its path; a server with authentication sends 501
         Optional<V3Call> moved =
                 V3Call.of(method, path, parameters)
-                        .filter(any -> reply.status() == 404 || reply.status() == 501).filter(any -> reply.text().contains(path));
+                        .filter(any -> reply.status() == 404 || reply.status() == 501)
+                        .filter(any -> reply.text().contains(path));
         return moved.isEmpty()
                 ? reply
                 : moved.get()
