@@ -71,23 +71,32 @@ class DataCopyTest {
     }
 
     @Test
-    void aSingleServerKeepsItsLimitsThroughTwoUpgrades() throws Exception {
-        DataCopy single = new DataCopy(OptionalInt.of(8848), () -> RecordSet.EMPTY);
+    void aSingleServerKeepsItsLimits() throws Exception {
         write(folder.resolve("old/tps/ConfigQuery"), "calls");
         write(folder.resolve("old/connection/limitRule"), "connections");
 
-        single.toHome(
-                folder.resolve("old"), folder.resolve("first"), NacosReleases.version("2.5.1"));
-        write(folder.resolve("first/data/tps/CONFIG_PUSH_COUNT"), "stops old releases");
-        single.toHome(
-                folder.resolve("first/data"),
-                folder.resolve("second"),
-                NacosReleases.version("2.5.5"));
+        Path rules = rulesAfterConversion();
 
-        Path rules = folder.resolve("second/data/upgraded-rules/data");
         assertThat(rules.resolve("tps/ConfigQuery")).hasContent("calls");
         assertThat(rules.resolve("connection/limitRule")).hasContent("connections");
+    }
+
+    @Test
+    void aSecondUpgradeKeepsTheLimitsWithoutTheRuleThatStopsOldReleases() throws Exception {
+        write(folder.resolve("old/upgraded-rules/data/connection/limitRule"), "connections");
+        write(folder.resolve("old/tps/CONFIG_PUSH_COUNT"), "stops old releases");
+
+        Path rules = rulesAfterConversion();
+
+        assertThat(rules.resolve("connection/limitRule")).hasContent("connections");
         assertThat(rules.resolve("tps/CONFIG_PUSH_COUNT")).doesNotExist();
+    }
+
+    private Path rulesAfterConversion() throws Exception {
+        Path home = folder.resolve("new");
+        new DataCopy(OptionalInt.of(8848), () -> RecordSet.EMPTY)
+                .toHome(folder.resolve("old"), home, NacosReleases.version("2.5.1"));
+        return home.resolve("data/upgraded-rules/data");
     }
 
     @Test
