@@ -347,7 +347,7 @@ final class SimulatedCluster implements ClusterClient, Platform, PlatformInspect
     }
 
     @Override
-    public String probeLog(String address) {
+    public String healthCheckLog(String address) {
         return probed.contains(address)
                 ? "2027-01-09 10:08:44,322 INFO serviceName: G@@partner {POS} {IP-DISABLED}"
                         + " invalid: 127.0.0.9:80@DEFAULT, region: unknown, msg:"

@@ -31,8 +31,8 @@ import dev.catamaran.tool.upgrade.process.CommandProcess.Output;
 import dev.catamaran.tool.upgrade.settings.SettingsControl;
 import dev.catamaran.tool.upgrade.traffic.AccessLogScript;
 import dev.catamaran.tool.upgrade.traffic.Bash;
+import dev.catamaran.tool.upgrade.traffic.HealthCheckLogScript;
 import dev.catamaran.tool.upgrade.traffic.PacketFilter;
-import dev.catamaran.tool.upgrade.traffic.ProbeLogScript;
 import dev.catamaran.tool.upgrade.traffic.ScriptedSettings;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -489,8 +489,8 @@ public abstract class EnginePlatform implements ServerControl {
     }
 
     @Override
-    public String probeLog(String address) throws IOException, InterruptedException {
-        return shell(address).text(ProbeLogScript.TEXT);
+    public String healthCheckLog(String address) throws IOException, InterruptedException {
+        return shell(address).text(HealthCheckLogScript.TEXT);
     }
 
     @Override

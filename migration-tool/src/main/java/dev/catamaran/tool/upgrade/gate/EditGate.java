@@ -7,8 +7,8 @@ import dev.catamaran.tool.upgrade.job.Saved;
 import dev.catamaran.tool.upgrade.observer.Observer;
 import dev.catamaran.tool.upgrade.plan.Baseline;
 import dev.catamaran.tool.upgrade.plan.Edits;
+import dev.catamaran.tool.upgrade.plan.HealthCheckLog;
 import dev.catamaran.tool.upgrade.plan.Inventory;
-import dev.catamaran.tool.upgrade.plan.ProbeLog;
 import dev.catamaran.tool.upgrade.plan.RecordChanges;
 import dev.catamaran.tool.upgrade.port.StepFailedException;
 import java.io.IOException;
@@ -176,10 +176,11 @@ public record EditGate(Observer observer, RunningJob job, Set<String> accepted) 
         Edits saved = job.store().baseline().edits();
         if (!saved.health().isEmpty()
                 && !saved.healthToRestoreAt(observer.inventory(node)).isEmpty()) {
-            ProbeLog log =
-                    new ProbeLog(
+            HealthCheckLog log =
+                    new HealthCheckLog(
                             observer.retry(
-                                    "the probes of " + node, () -> job.inspector().probeLog(node)));
+                                    "the probes of " + node,
+                                    () -> job.inspector().healthCheckLog(node)));
             restoreHealth(log::hasChanged);
         }
     }

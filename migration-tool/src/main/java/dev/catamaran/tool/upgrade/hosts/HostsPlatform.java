@@ -32,8 +32,8 @@ import dev.catamaran.tool.upgrade.process.LoginException;
 import dev.catamaran.tool.upgrade.process.Ssh;
 import dev.catamaran.tool.upgrade.settings.SettingsControl;
 import dev.catamaran.tool.upgrade.traffic.AccessLogScript;
+import dev.catamaran.tool.upgrade.traffic.HealthCheckLogScript;
 import dev.catamaran.tool.upgrade.traffic.PacketFilter;
-import dev.catamaran.tool.upgrade.traffic.ProbeLogScript;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -538,8 +538,8 @@ public final class HostsPlatform implements ServerControl {
     }
 
     @Override
-    public String probeLog(String address) throws IOException, InterruptedException {
-        return at(address).ask("read-log", ProbeLogScript.TEXT).outOrFail("");
+    public String healthCheckLog(String address) throws IOException, InterruptedException {
+        return at(address).ask("read-log", HealthCheckLogScript.TEXT).outOrFail("");
     }
 
     @Override

@@ -33,7 +33,7 @@ import dev.catamaran.tool.upgrade.settings.SettingsControl;
 import dev.catamaran.tool.upgrade.settings.StoredVariables;
 import dev.catamaran.tool.upgrade.traffic.AccessLogScript;
 import dev.catamaran.tool.upgrade.traffic.Bash;
-import dev.catamaran.tool.upgrade.traffic.ProbeLogScript;
+import dev.catamaran.tool.upgrade.traffic.HealthCheckLogScript;
 import dev.catamaran.tool.upgrade.traffic.ScriptedSettings;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -681,8 +681,9 @@ public final class KubernetesPlatform implements ServerControl {
     }
 
     @Override
-    public String probeLog(String address) throws IOException, InterruptedException {
-        return api().shell(Kubernetes.pod(address), target.container()).text(ProbeLogScript.TEXT);
+    public String healthCheckLog(String address) throws IOException, InterruptedException {
+        return api().shell(Kubernetes.pod(address), target.container())
+                .text(HealthCheckLogScript.TEXT);
     }
 
     @Override

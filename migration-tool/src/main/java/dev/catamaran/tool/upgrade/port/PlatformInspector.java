@@ -30,8 +30,10 @@ public interface PlatformInspector {
         return "";
     }
 
-    /** The output of {@code probe-log.sh} beside a running server; empty if no log is found. */
-    default String probeLog(String address) throws IOException, InterruptedException {
+    /**
+     * The output of {@code health-check-log.sh} beside a running server; empty if no log is found.
+     */
+    default String healthCheckLog(String address) throws IOException, InterruptedException {
         return "";
     }
 

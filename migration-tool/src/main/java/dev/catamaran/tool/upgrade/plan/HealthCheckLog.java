@@ -4,7 +4,7 @@ import dev.catamaran.registry.records.InstanceKey;
 import dev.catamaran.registry.records.InstanceRecord;
 
 /** The lines in which a Nacos has logged that one of its probes changed an instance's health. */
-public record ProbeLog(String text) {
+public record HealthCheckLog(String text) {
 
     /** Whether a probe has taken this health away from its instance. */
     public boolean hasChanged(InstanceRecord before) {
