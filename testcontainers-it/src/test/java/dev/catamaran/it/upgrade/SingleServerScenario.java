@@ -70,6 +70,28 @@ record SingleServerScenario(ClusterRun run, Scenario row) {
             call GET 'auth/permission/list?search=accurate&pageNo=1&pageSize=9&role=writers' | grep -o '"resource":"[^"]*"' | sort
             """;
 
+    private static final String SEED_DEFAULT_NAMESPACE =
+            """
+            for name in edited deleted; do
+                call POST cs/configs -A Catamaran-Test -d "group=G&dataId=$name&content=before&config_tags=blue"
+            done
+            """;
+
+    private static final String EDIT_AND_DELETE_3 =
+            """
+            call GET 'admin/cs/config?groupName=G&dataId=edited' | grep -q '"configTags":"blue"'
+            call POST admin/cs/config -d 'groupName=G&dataId=edited&content=after&configTags=blue'
+            call DELETE 'admin/cs/config?groupName=G&dataId=deleted'
+            """;
+
+    private static final String READ_EDITED =
+            """
+            call GET 'cs/configs?group=G&dataId=edited' -A Catamaran-Test; echo
+            call GET 'cs/configs?show=all&group=G&dataId=edited' -A Catamaran-Test | grep -o '"configTags":"[^"]*"'
+            call GET 'cs/history?search=accurate&group=G&dataId=edited' -A Catamaran-Test | grep -o '"opType":"[IU]' | wc -l
+            call GET 'cs/configs?group=G&dataId=deleted' -A Catamaran-Test 2>/dev/null || echo deleted
+            """;
+
     private static final String READ_DEFAULT_NAMESPACE =
             """
             for name in application.yaml large.txt %E8%AE%A2%E5%8D%95.yaml; do
@@ -78,12 +100,16 @@ record SingleServerScenario(ClusterRun run, Scenario row) {
             """;
 
     String shell(String script) throws IOException {
+        return shell(row.from(), script);
+    }
+
+    private String shell(String release, String script) throws IOException {
         ProcessBuilder bash =
                 run.asOperator(
                         List.of(
                                 "bash",
                                 "-ec",
-                                (hasOnlyV3() ? CALL_3 : CALL).formatted(run.servers().get(0))
+                                (hasOnlyV3(release) ? CALL_3 : CALL).formatted(run.servers().get(0))
                                         + script));
         bash.environment().put("PASSWORD", Logins.PASSWORD);
         return Hosts.execute(bash);
@@ -91,7 +117,7 @@ record SingleServerScenario(ClusterRun run, Scenario row) {
 
     /** Writes history, a beta and more, and returns what {@link #read} must show from then on. */
     String seed() throws IOException {
-        shell(hasOnlyV3() ? SEED_3 : SEED);
+        shell(hasOnlyV3(row.from()) ? SEED_3 : SEED);
         String kept = read();
         run.softly
                 .assertThat(kept)
@@ -101,15 +127,27 @@ record SingleServerScenario(ClusterRun run, Scenario row) {
     }
 
     String read() throws IOException {
-        return shell(hasOnlyV3() ? READ_3 : READ);
+        return read(row.from());
     }
 
-    private boolean hasOnlyV3() {
-        return Trait.LACKS_V1_API.test(row.from());
+    private String read(String release) throws IOException {
+        return shell(release, hasOnlyV3(release) ? READ_3 : READ);
+    }
+
+    private boolean hasOnlyV3(String release) {
+        return row.isGrpcOnly() && Trait.LACKS_V1_API.test(release);
+    }
+
+    /** Whether the driver converts the default namespace by SQL, and back. */
+    private boolean convertsConfigs() {
+        return hasOnlyV3(row.to()) && !hasOnlyV3(row.from());
     }
 
     void play() throws IOException {
         String kept = seed();
+        if (convertsConfigs()) {
+            shell(SEED_DEFAULT_NAMESPACE);
+        }
         if (row.isBegunByRelease()) {
 
             run.pauseReleasedJob("backup");
@@ -118,7 +156,7 @@ record SingleServerScenario(ClusterRun run, Scenario row) {
             run.undo();
         }
         run.softly.assertThat(run.upgrade(row.to())).contains("no server answered for");
-        run.softly.assertThat(read()).as("history, beta and users").isEqualTo(kept);
+        run.softly.assertThat(read(row.to())).as("history, beta and users").isEqualTo(kept);
         if (row.direction().equals("rollback") && row.has("small")) {
             rollBackUnderWrites(kept);
         } else if (row.direction().equals("rollback")) {
@@ -133,10 +171,19 @@ record SingleServerScenario(ClusterRun run, Scenario row) {
     }
 
     private void rollBackUnderWrites(String kept) throws IOException {
+        if (convertsConfigs()) {
+            shell(row.to(), EDIT_AND_DELETE_3);
+        }
         long from = System.currentTimeMillis();
         run.attempt(() -> run.driver.expect(0, "upgrade", "rollback", FILE, "--yes"));
         run.assertRelease(row.from());
         run.judge("the rollback", Judge.Period.SINGLE, from);
+        if (convertsConfigs()) {
+            run.softly
+                    .assertThat(shell(READ_EDITED).lines())
+                    .as("the edited and the deleted config")
+                    .containsExactly("after", "\"configTags\":\"blue\"", "2", "deleted");
+        }
         run.softly.assertThat(read()).as("history, beta and users").isEqualTo(kept);
     }
 
