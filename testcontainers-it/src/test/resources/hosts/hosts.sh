@@ -47,6 +47,7 @@ HOSTS="1 2 3"
 JUMP=4
 JAVA8=/usr/lib/jvm/java-8-openjdk-amd64
 JAVA17=/usr/lib/jvm/java-17-openjdk-amd64
+readiness=v1/console/health/readiness
 PASSWORD_HASH='$2a$04$abcdefghijklmnopqrstuuobFaEJANklW4I6zZpcLRbXjrME4Qa2m'
 
 fail() { echo "hosts.sh: $*" >&2; exit 1; }
@@ -258,6 +259,7 @@ install_nacos() {
     echo >>"$conf/application.properties"
     [ "$storage" = derby ] || cat >>"$conf/application.properties" <<PROPERTIES
 spring.datasource.platform=mysql
+$([[ $nacos != *-3.* ]] || echo spring.sql.init.platform=mysql)
 db.num=1
 db.url.0=jdbc:mysql://$NET.1:3306/nacos?characterEncoding=utf8&connectTimeout=1000&socketTimeout=3000&autoReconnect=true&useUnicode=true&useSSL=false&allowPublicKeyRetrieval=true&serverTimezone=$timezone
 db.user$index=nacos
@@ -272,9 +274,9 @@ PROPERTIES
         sed -i 's/^\(nacos.core.auth.enabled\)=false/\1=true/' "$conf/application.properties"
     fi
     # from 1.4.5 and 2.2.1 on, logins need these, and the archive has none
-    sed -i "s/^\\(nacos.core.auth.plugin.nacos.token.secret.key=\\)\\s*$/\\1${secret}/
+    sed -i "s/^\\(nacos.\\(core.auth.plugin\\|plugin.auth\\).nacos.token.secret.key=\\)\\s*$/\\1${secret}/
         s/^\\(nacos.core.auth.server.identity.\\(key\\|value\\)=\\)\\s*$/\\1${identity}/" "$conf/application.properties"
-    [ -z "$secret" ] || sed -i 's/^#\(nacos.core.auth.default.token.secret.key=\)/\1/' "$conf/application.properties"
+    [ -z "$secret" ] || [[ $nacos = *-3.* ]] || sed -i 's/^#\(nacos.core.auth.default.token.secret.key=\)/\1/' "$conf/application.properties"
     chroot "$root" chown -R nacos:nacos /opt/nacos
     [ "$start" = unit ] || return 0
     cat >"$root/etc/systemd/system/nacos.service" <<UNIT
@@ -394,7 +396,7 @@ start_servers() {
     for n in $HOSTS; do start_nacos "$n"; done
     for n in $HOSTS; do
         wait_for 600 "Nacos on host $n" \
-            run curl -A Catamaran-Test --noproxy '*' -fsm 5 "http://$NET.1$n:8848/nacos/v1/console/health/readiness"
+            run curl -A Catamaran-Test --noproxy '*' -fsm 5 "http://$NET.1$n:8848/nacos/$readiness"
     done
     [ "$mode" = cluster ] || return 0
     # A new cluster is still starting for half a minute. Each server loads another's instances, with
@@ -548,8 +550,10 @@ up() {
     [[ $aged = no || ($nacos = *-2.* && $mode = cluster && $start = unit) ]] ||
         fail "aged=yes needs a cluster of Nacos 2.x with start=unit"
     [ -n "$java17" ] || java17=$(dirname "$(dirname "$(realpath "$(command -v java)")")")
+    # Nacos 3.x needs Java 17
+    [[ $nacos != *-3.* ]] || java8=$java17 readiness=v3/admin/core/state/readiness
     secret='' identity=''
-    if [ "$logins" != off ] && [[ $nacos = *-@(2.*|1.4.[5-9].*) ]]; then
+    if [ "$logins" != off ] && [[ $nacos = *-@([23].*|1.4.[5-9].*) ]]; then
         secret=SecretKey012345678901234567890123456789012345678901234567890123456789 identity=serverIdentity
     fi
     [ "$mode" = cluster ] || HOSTS=1

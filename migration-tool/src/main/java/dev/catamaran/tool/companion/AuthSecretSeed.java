@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The random text from which all servers of a cluster get the secrets that Nacos 3.x insists on. It
@@ -17,6 +18,9 @@ import java.util.Optional;
 public final class AuthSecretSeed {
     /** The script node.sh uses the same name. */
     private static final String FILE = "secret-seed";
+
+    /** Ends a seed whose servers protect the admin API. The seeds of release 0.6.0 lack it. */
+    private static final String PROTECTED = "-protected";
 
     private static final SecureRandom RANDOM = new SecureRandom();
 
@@ -37,10 +41,21 @@ public final class AuthSecretSeed {
         }
     }
 
-    /** Makes one, unless there is one. */
-    public static void create(Path savedSettings) throws IOException {
-        if (read(savedSettings).isEmpty()) {
-            PrivateFile.replace(savedSettings.resolveSibling(FILE), random().getBytes(UTF_8));
-        }
+    /**
+     * The same seed, with the operator's choice for the admin API, which all servers must share.
+     */
+    public static String withChoice(String seed, Set<String> accepted) {
+        return seed.replace(PROTECTED, "")
+                + (accepted.contains(Nacos3Settings.OPEN_ADMIN_API) ? "" : PROTECTED);
+    }
+
+    static boolean protectsAdminApi(String seed) {
+        return seed.endsWith(PROTECTED);
+    }
+
+    /** Makes one, unless there is one, and saves the operator's choice in it. */
+    public static void create(Path savedSettings, Set<String> accepted) throws IOException {
+        String seed = withChoice(read(savedSettings).orElseGet(AuthSecretSeed::random), accepted);
+        PrivateFile.replace(savedSettings.resolveSibling(FILE), seed.getBytes(UTF_8));
     }
 }

@@ -14,6 +14,7 @@ import dev.catamaran.tool.release.SettingNames;
 import dev.catamaran.tool.release.Trait;
 import dev.catamaran.tool.release.UpgradePolicy;
 import dev.catamaran.tool.schema.DatabaseSettings;
+import dev.catamaran.tool.security.TokenSigner;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -325,7 +326,7 @@ final class CompanionSettings {
 
     /** The key that signs tokens; empty without a secret. Nacos drops a lone last character. */
     byte[] tokenKey() {
-        return leniently(value(SECRET));
+        return TokenSigner.decode(value(SECRET));
     }
 
     /**
@@ -341,7 +342,7 @@ final class CompanionSettings {
         Optional<byte[]> key =
                 Trait.TAKES_RAW_SECRETS.test(version)
                         ? Optional.of(strictly(secret))
-                        : asBase64(secret).map(CompanionSettings::leniently);
+                        : asBase64(secret).map(TokenSigner::decode);
         return key.filter(bytes -> bytes.length >= MIN_KEY_BYTES)
                 .map(Base64.getEncoder()::encodeToString);
     }
@@ -354,28 +355,18 @@ final class CompanionSettings {
         }
     }
 
-    private static byte[] leniently(String secret) {
-        String text = trimmed(secret);
-        return Base64.getDecoder()
-                .decode(text.substring(0, text.length() - (text.length() % 4 == 1 ? 1 : 0)));
-    }
-
     /**
      * The secret as Nacos 2.3 and later read it; empty if it is too short. Every version ignores
      * foreign characters at the ends of Base64. Versions 2.0.4 to 2.1 take any other text as raw.
      */
     private static Optional<String> asBase64(String secret) {
-        String trimmed = trimmed(secret);
+        String trimmed = TokenSigner.trimmed(secret);
         if (trimmed.matches("[A-Za-z0-9+/]*")) {
             return Optional.of(secret).filter(text -> trimmed.length() * 6 / 8 >= MIN_KEY_BYTES);
         }
         return Optional.of(secret.getBytes(UTF_8))
                 .filter(key -> key.length >= MIN_KEY_BYTES)
                 .map(Base64.getEncoder()::encodeToString);
-    }
-
-    private static String trimmed(String secret) {
-        return secret.replaceAll("^[^A-Za-z0-9+/]+|[^A-Za-z0-9+/]+$", "");
     }
 
     private void require(String key, Optional<String> value) {

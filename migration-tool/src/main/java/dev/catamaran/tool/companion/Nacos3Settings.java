@@ -35,6 +35,11 @@ public final class Nacos3Settings {
 
     public static final String LEVEL_WITHOUT_SECRETS = "WARN";
 
+    /**
+     * The word by which the operator lets the admin API and the console follow the clients' switch.
+     */
+    public static final String OPEN_ADMIN_API = "open-admin-api";
+
     private static final List<String> APIS = List.of("admin", "console");
 
     private Nacos3Settings() {}
@@ -83,12 +88,22 @@ public final class Nacos3Settings {
             settings.put(
                     MANAGEMENT_PORT, "${web.management-port.${local.management.port:unbound}:-1}");
         }
+        boolean protects = seed.filter(AuthSecretSeed::protectsAdminApi).isPresent();
+        // a reference, so that turning logins on later changes these too
+        String likeClients = "${" + NacosProperties.LOGINS + "}";
         for (String api : APIS) {
-            // a reference, so that turning logins on later closes these too
             String key = AUTH + api + ".enabled";
-            settings.put(key, own.getOrDefault(key, "${" + NacosProperties.LOGINS + "}"));
-            // operators' scripts, and the 2.x servers during the roll, call the old routes
-            settings.putIfAbsent("nacos.core.api.compatibility." + api + ".enabled", "true");
+            settings.put(key, own.getOrDefault(key, protects ? "true" : likeClients));
+            // scripts call the old routes, which only the clients' switch protects
+            settings.putIfAbsent(
+                    "nacos.core.api.compatibility." + api + ".enabled",
+                    protects ? likeClients : "true");
+        }
+        // only servers before 3.x lack that entry, and without logins they check neither secret
+        if (protects
+                && !own.containsKey("nacos.core.api.compatibility.admin.enabled")
+                && !Boolean.parseBoolean(settings.get(NacosProperties.LOGINS))) {
+            SecurityNotes.removePublishedSecrets(settings);
         }
         if (!settings.getOrDefault(CORE_LOG_LEVEL, "").matches("(?i)warn|error|off")) {
             settings.put(CORE_LOG_LEVEL, LEVEL_WITHOUT_SECRETS);

@@ -7,6 +7,7 @@ import dev.catamaran.tool.schema.DatabaseSettings;
 import dev.catamaran.tool.security.SecurityProbe;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /**
  * What a vulnerability scan would still find after the upgrade, since it keeps the settings. Pure.
@@ -21,8 +22,7 @@ public final class SecurityNotes {
     /** Nacos knows one secret at a time, and Java clients before 2.5.1 keep a refused token. */
     public static final String ROTATION =
             "do not change the token secret by a restart. Nacos would refuse applications with 403"
-                    + " for up to 4.5 hours. Use catamaran upgrade secure, or"
-                    + " docs/runbooks/change-secrets.md.";
+                    + " for up to 4.5 hours. Use catamaran upgrade secure --new-secrets.";
 
     /**
      * The secrets in Nacos's archives, images and manual, as they are written and Base64-encoded.
@@ -39,14 +39,37 @@ public final class SecurityNotes {
 
     private SecurityNotes() {}
 
+    private static boolean isPublishedSecret(String secret) {
+        return PUBLISHED_SECRETS.stream().anyMatch(secret::startsWith);
+    }
+
+    static void removePublishedSecrets(Map<String, String> settings) {
+        settings.computeIfPresent(
+                CompanionSettings.SECRET,
+                (key, secret) -> isPublishedSecret(secret) ? null : secret);
+        if (SecurityProbe.PUBLISHED_IDENTITIES.contains(
+                settings.get(CompanionSettings.IDENTITY_KEY)
+                        + "="
+                        + settings.get(CompanionSettings.IDENTITY_VALUE))) {
+            settings.remove(CompanionSettings.IDENTITY_VALUE);
+        }
+    }
+
+    /** Whether a note on a server without authentication is void, if 3.x protects its admin API. */
+    public static boolean endsWithProtection(String note) {
+        return note.startsWith(PREFIX)
+                && note.matches(
+                        ".*(is a published one|loses its login page|user agent Nacos-Server).*");
+    }
+
     /** One note for each, with its remedy and without any secret. */
     static List<String> of(DatabaseSettings old, CompanionSettings next, boolean logins) {
         List<String> open = new ArrayList<>();
         if (!logins) {
             open.add(
-                    "authentication is disabled, so whoever reaches the ports can read and change"
-                            + " everything. Give each application a user, and then set"
-                            + " nacos.core.auth.enabled=true.");
+                    "authentication of clients is disabled, so whoever reaches the ports can read"
+                            + " and change configs and instances. Give each application a user, and"
+                            + " then set nacos.core.auth.enabled=true.");
             if (old.process()
                     .flatMap(process -> MemberVersion.parse(process.version()))
                     .filter(Trait.ALWAYS_SHOWS_LOGIN_PAGE)
@@ -57,7 +80,7 @@ public final class SecurityNotes {
                             + " proxy that asks for credentials.");
             }
         }
-        if (PUBLISHED_SECRETS.stream().anyMatch(next.value(CompanionSettings.SECRET)::startsWith)) {
+        if (isPublishedSecret(next.value(CompanionSettings.SECRET))) {
             open.add(
                     "the token secret is a published one, with which anyone can sign an admin's"
                             + " token. "

@@ -27,7 +27,7 @@ public final class SettingEffects {
     public static final String PREFIX = "setting.";
 
     public static final String ADMIN_LOGIN = PREFIX + "admin-login";
-    private static final String CONSOLE_LOGIN = PREFIX + "console-login";
+    public static final String CONSOLE_LOGIN = PREFIX + "console-login";
     private static final String LIFETIME = PREFIX + "token-lifetime";
 
     /** The effects that a server lacks if it was started without any login. */

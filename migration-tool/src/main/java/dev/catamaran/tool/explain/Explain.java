@@ -128,6 +128,17 @@ public final class Explain {
     public static Answer examine(
             List<URI> addresses, Optional<VersionRange> to, ClusterAccess access)
             throws IOException {
+        return examine(addresses, to, access, ClientLogins.WITHOUT_LOGS);
+    }
+
+    /** The same with what the servers' access logs show. */
+    public static Answer examine(
+            List<URI> addresses,
+            Optional<VersionRange> to,
+            ClusterAccess access,
+            ClientLogins logins)
+            throws IOException {
+        Set<String> connected = new HashSet<>();
         List<LiveNode> live = read(addresses, access);
         Set<String> admitting = new HashSet<>();
         String scheme = addresses.isEmpty() ? "http" : addresses.get(0).getScheme();
@@ -174,6 +185,7 @@ public final class Explain {
             more.addAll(OwnRules.identities(reader.told(ours, "identity")));
             more.addAll(VitalRules.lost(reader.repeated(ours, BETWEEN_COUNTS)));
             more.addAll(InventoryRules.findings(live, reader.clients(real, ours)));
+            connected.addAll(reader.clientAddresses(real));
         }
         more.addAll(VitalRules.findings(vitals));
         more.removeIf(
@@ -182,6 +194,9 @@ public final class Explain {
                                 && admitting.contains(found.node()));
         SecurityRules security = SecurityRules.read(live, scheme, access);
         more.addAll(security.findings());
+        if (security.admitsAnyClient()) {
+            more.add(logins.finding(connected));
+        }
         StalePeers.finding(live, vitals).ifPresent(more::add);
         to.ifPresent(version -> more.addAll(HopRules.findings(live, version)));
         List<LiveNode> identified = live.stream().map(security::identify).toList();

@@ -3,6 +3,7 @@ package dev.catamaran.tool.explain;
 import dev.catamaran.tool.explain.Finding.Severity;
 import dev.catamaran.tool.live.ServerAddress;
 import dev.catamaran.tool.live.nacos.ClusterAccess;
+import dev.catamaran.tool.security.Exposure;
 import dev.catamaran.tool.security.SecurityProbe;
 import dev.catamaran.tool.security.SecurityState;
 import java.io.IOException;
@@ -50,7 +51,7 @@ record SecurityRules(Map<String, SecurityState> states) {
                         node.deployment());
     }
 
-    /** They are notes, so that a hole which an operator tolerates fails no health check. */
+    /** Most are notes, so that a hole which an operator tolerates fails no health check. */
     List<Finding> findings() {
         SecurityState any = SecurityState.ofAny(states.values());
         List<Finding> found = new ArrayList<>();
@@ -59,6 +60,7 @@ record SecurityRules(Map<String, SecurityState> states) {
                         one ->
                                 found.add(
                                         hole(
+                                                Severity.NOTE,
                                                 "%s (%s)".formatted(one.id(), one.effect()),
                                                 "Nacos "
                                                         + any.release()
@@ -70,13 +72,16 @@ record SecurityRules(Map<String, SecurityState> states) {
                         one ->
                                 found.add(
                                         hole(
+                                                one.isPublishedSecret()
+                                                        ? Severity.WARNING
+                                                        : Severity.NOTE,
                                                 one.title(),
                                                 "a harmless request has shown it",
                                                 states.entrySet().stream()
                                                         .filter(state -> state.getValue().has(one))
                                                         .map(Map.Entry::getKey)
                                                         .toList(),
-                                                one.remedy())));
+                                                one.remedy(any.release()))));
         return found;
     }
 
@@ -95,10 +100,15 @@ record SecurityRules(Map<String, SecurityState> states) {
                                 + " docs/tool/README.md#credentials"));
     }
 
-    private static Finding hole(String title, String why, List<String> evidence, String remedy) {
+    boolean admitsAnyClient() {
+        return SecurityState.ofAny(states.values()).has(Exposure.NO_AUTHENTICATION);
+    }
+
+    private static Finding hole(
+            Severity severity, String title, String why, List<String> evidence, String remedy) {
         return new Finding(
                 "security-hole",
-                Severity.NOTE,
+                severity,
                 0,
                 "",
                 "now",

@@ -123,6 +123,8 @@ public enum Trait implements Predicate<MemberVersion> {
     RELOADS_SECURITY_SETTINGS,
     /** Whether it nevertheless keeps its token secret until it is restarted. */
     KEEPS_TOKEN_SECRET,
+    /** Whether it has a route that creates the administrator where there is none. */
+    CREATES_FIRST_ADMINISTRATOR,
     /** Whether its console asks for a login even while logins are off. */
     ALWAYS_SHOWS_LOGIN_PAGE,
     /** Whether it binds to LDAP as the user who logs in, without searching first. */

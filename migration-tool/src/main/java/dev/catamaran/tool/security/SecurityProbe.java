@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.catamaran.registry.settings.DerivedIdentity;
 import dev.catamaran.tool.live.Credentials;
 import dev.catamaran.tool.live.ServerAddress;
+import dev.catamaran.tool.live.nacos.Accounts;
 import dev.catamaran.tool.live.nacos.ClusterApi;
 import dev.catamaran.tool.live.nacos.LiveServer;
 import dev.catamaran.tool.live.nacos.ServedConfig;
@@ -15,21 +16,14 @@ import dev.catamaran.tool.live.nacos.ServerReply;
 import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.release.Trait;
 import java.io.IOException;
-import java.security.GeneralSecurityException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Finds a server's exposures by trying them. Each try reads a config that does not exist, or the
@@ -57,7 +51,6 @@ public final class SecurityProbe {
                     "ThisIsMyCustomSecretKey012345678".getBytes(UTF_8));
 
     private static final Duration PATIENCE = Duration.ofSeconds(4);
-    private static final String STOCK_USER = "nacos";
 
     private final LiveServer anonymous;
 
@@ -90,7 +83,7 @@ public final class SecurityProbe {
 
     /** The header Authorization of the user nacos, signed with this key. */
     public static String bearer(byte[] key) {
-        return "Bearer " + sign(STOCK_USER, key);
+        return new TokenSigner(key).bearer(Accounts.STOCK.user());
     }
 
     private SecurityState read(String token) throws IOException {
@@ -114,11 +107,16 @@ public final class SecurityProbe {
             guarded = Optional.<Supplier<ServerCall>>of(ClusterApi::selfOn3x);
             if (!kind.isV3() || admits(ClusterApi.selfOn3x())) {
                 guarded = Optional.empty();
+            } else if (anonymous.probe(Accounts.oldUserList()).isOk()) {
+                found.add(Exposure.USER_ROUTES);
             }
         }
         if (guarded.isPresent()) {
-            tryCredentials(guarded.get(), subject(token), found);
-        } else if (PUBLISHED_KEYS.stream().anyMatch(key -> isSigned(token, key))) {
+            tryCredentials(
+                    guarded.get(),
+                    TokenSigner.claims(token).path("sub").asString(Accounts.STOCK.user()),
+                    found);
+        } else if (PUBLISHED_KEYS.stream().anyMatch(key -> new TokenSigner(key).hasSigned(token))) {
             found.add(Exposure.TOKEN_SECRET);
         }
         if (takesDefaultPassword()) {
@@ -136,7 +134,7 @@ public final class SecurityProbe {
         List<String> identities = new ArrayList<>(PUBLISHED_IDENTITIES);
         for (byte[] key : PUBLISHED_KEYS) {
             identities.add(DerivedIdentity.KEY + "=" + DerivedIdentity.value(key));
-            if (admits(call.get().header("Authorization", "Bearer " + sign(user, key)))) {
+            if (admits(call.get().header("Authorization", new TokenSigner(key).bearer(user)))) {
                 found.add(Exposure.TOKEN_SECRET);
             }
         }
@@ -152,9 +150,7 @@ public final class SecurityProbe {
     }
 
     private boolean takesDefaultPassword() {
-        try (LiveServer stock =
-                new LiveServer(
-                        anonymous.address(), new Credentials(STOCK_USER, "nacos"), PATIENCE)) {
+        try (LiveServer stock = new LiveServer(anonymous.address(), Accounts.STOCK, PATIENCE)) {
             return !stock.token().isEmpty();
         } catch (IOException refused) {
             // some releases answer a wrong password with an internal error
@@ -172,51 +168,5 @@ public final class SecurityProbe {
             throw reply.unexpected();
         }
         return reply.isOk() || reply.status() == 404;
-    }
-
-    private static String subject(String token) {
-        String[] parts = token.split("\\.", -1);
-        try {
-            return parts.length == 3
-                    ? JsonMapper.shared()
-                            .readTree(Base64.getUrlDecoder().decode(parts[1]))
-                            .path("sub")
-                            .asString(STOCK_USER)
-                    : STOCK_USER;
-        } catch (IllegalArgumentException | JacksonException ofAnotherPlugin) {
-            return STOCK_USER;
-        }
-    }
-
-    /** A token that lasts ten minutes, which also covers a difference between the clocks. */
-    private static String sign(String user, byte[] key) {
-        Map<String, ?> claims = Map.of("sub", user, "exp", Instant.now().getEpochSecond() + 600);
-        String content =
-                encode("{\"alg\":\"HS256\"}".getBytes(UTF_8))
-                        + "."
-                        + encode(JsonMapper.shared().writeValueAsBytes(claims));
-        return content + "." + signature("HmacSHA256", key, content);
-    }
-
-    private static boolean isSigned(String token, byte[] key) {
-        String content = token.substring(0, Math.max(0, token.lastIndexOf('.')));
-        return List.of("HmacSHA256", "HmacSHA384", "HmacSHA512").stream()
-                .anyMatch(
-                        algorithm ->
-                                token.equals(content + "." + signature(algorithm, key, content)));
-    }
-
-    private static String signature(String algorithm, byte[] key, String content) {
-        try {
-            Mac mac = Mac.getInstance(algorithm);
-            mac.init(new SecretKeySpec(key, algorithm));
-            return encode(mac.doFinal(content.getBytes(UTF_8)));
-        } catch (GeneralSecurityException impossible) {
-            throw new AssertionError("every JVM has " + algorithm, impossible);
-        }
-    }
-
-    private static String encode(byte[] bytes) {
-        return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
     }
 }

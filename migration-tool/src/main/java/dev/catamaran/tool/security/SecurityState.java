@@ -44,6 +44,13 @@ public record SecurityState(
         return exposures.contains(exposure);
     }
 
+    /** The state that {@code upgrade secure} assumes, to replace secrets that nobody else knows. */
+    public SecurityState withLeakedSecrets() {
+        Set<Exposure> more = new TreeSet<>(exposures);
+        more.addAll(List.of(Exposure.TOKEN_SECRET, Exposure.SERVER_IDENTITY));
+        return new SecurityState(release, isCluster, more, monitoringRoutes);
+    }
+
     /** Those that {@code upgrade secure} would close. */
     public List<Exposure> closable() {
         return exposures.stream().filter(Exposure::isClosedBySecure).sorted().toList();
@@ -74,7 +81,7 @@ public record SecurityState(
     private Map<String, String> holes() {
         Map<String, String> holes = new LinkedHashMap<>();
         advisories().forEach(one -> holes.put(one.title(), remedyOf(one)));
-        exposures.stream().sorted().forEach(one -> holes.put(one.title(), one.remedy()));
+        exposures.stream().sorted().forEach(one -> holes.put(one.title(), one.remedy(release)));
         return holes;
     }
 

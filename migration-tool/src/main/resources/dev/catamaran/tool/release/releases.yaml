@@ -124,6 +124,7 @@ traits:
   exposes-metrics-by-default: 2.0.0 until 2.1.0
   reloads-security-settings: 2.3.0
   keeps-token-secret: 3.3.0
+  creates-first-administrator: 2.4.0
   always-shows-login-page: 0.0.0 until 2.2.2
   binds-ldap-users-directly: 2.0.0 until 2.1.0
   ships-plugins: 3.2.0

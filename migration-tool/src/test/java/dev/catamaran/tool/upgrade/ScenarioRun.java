@@ -388,7 +388,7 @@ public final class ScenarioRun {
 
     private static final class PassingTrial extends TrialClient {
         PassingTrial() {
-            super(new Credentials("admin", "password"), Set.of());
+            super(() -> new Credentials("admin", "password"), Set.of());
         }
 
         @Override

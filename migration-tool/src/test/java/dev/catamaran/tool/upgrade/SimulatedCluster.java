@@ -30,6 +30,7 @@ import dev.catamaran.tool.upgrade.plan.Step;
 import dev.catamaran.tool.upgrade.port.Canary;
 import dev.catamaran.tool.upgrade.port.ClusterClient;
 import dev.catamaran.tool.upgrade.port.ContentClient;
+import dev.catamaran.tool.upgrade.port.LoginClient;
 import dev.catamaran.tool.upgrade.port.Platform;
 import dev.catamaran.tool.upgrade.port.PlatformInspector;
 import dev.catamaran.tool.upgrade.port.RestartClient;
@@ -752,6 +753,11 @@ final class SimulatedCluster implements ClusterClient, Platform, PlatformInspect
     @Override
     public SecurityState security(String address) {
         return security.state(address, machine(address).version);
+    }
+
+    @Override
+    public LoginClient logins() {
+        return security;
     }
 
     @Override

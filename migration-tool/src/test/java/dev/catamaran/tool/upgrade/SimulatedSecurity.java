@@ -3,15 +3,20 @@ package dev.catamaran.tool.upgrade;
 import static dev.catamaran.tool.upgrade.settings.SecuritySettings.ACTUATOR;
 import static dev.catamaran.tool.upgrade.settings.SecuritySettings.ENABLED;
 import static dev.catamaran.tool.upgrade.settings.SecuritySettings.IDENTITY;
+import static dev.catamaran.tool.upgrade.settings.SecuritySettings.TOKEN_CACHE;
 import static dev.catamaran.tool.upgrade.settings.SecuritySettings.TOKEN_LIFETIME;
 import static dev.catamaran.tool.upgrade.settings.SecuritySettings.TOKEN_SECRET;
 import static dev.catamaran.tool.upgrade.settings.SecuritySettings.TRUSTED_AGENT;
 
+import dev.catamaran.tool.release.Trait;
 import dev.catamaran.tool.security.Exposure;
 import dev.catamaran.tool.security.SecurityState;
+import dev.catamaran.tool.upgrade.plan.Software;
+import dev.catamaran.tool.upgrade.port.LoginClient;
 import dev.catamaran.tool.upgrade.settings.SecuritySettings;
 import dev.catamaran.tool.upgrade.settings.StoredVariables;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -22,6 +27,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -29,11 +35,12 @@ import tools.jackson.databind.json.JsonMapper;
  * The security settings of a {@link SimulatedCluster}, and applications that log in as Java SDKs
  * do.
  */
-final class SimulatedSecurity implements StoredVariables {
+final class SimulatedSecurity implements StoredVariables, LoginClient {
     static final String PUBLISHED = "published";
 
     private static final String JSON = "SPRING_APPLICATION_JSON";
     private static final Pattern INNERMOST = Pattern.compile("\\$\\{([^:{}]+)(?::([^{}]*))?}");
+    static final Duration LIFETIME = Duration.ofMinutes(25);
     private static final long LOOK_MS = 5_000;
 
     private static final class Server {
@@ -42,6 +49,13 @@ final class SimulatedSecurity implements StoredVariables {
         long pausedUntilMs;
         boolean showsHeap;
         boolean logsSecrets;
+        boolean cachesTokens;
+
+        /** The secret of a release that reads it only at its start. */
+        String secretOfStart = "";
+
+        /** The latest expiry up to which it has cached the tokens of each secret. */
+        final Map<String, Long> cached = new HashMap<>();
     }
 
     private static final class Application {
@@ -58,6 +72,17 @@ final class SimulatedSecurity implements StoredVariables {
 
     boolean inContainers;
     boolean hasDefaultPassword;
+    boolean hasLogin = true;
+    Set<String> administrators = Set.of("nacos");
+    String password = "nacos";
+    String pendingPassword = "";
+    String savedPassword = "";
+    int sessions = 12;
+    int logins;
+
+    /** The server whose host takes no edit. */
+    String unreachable = "";
+
     long openMs;
     int refusedCalls;
 
@@ -80,7 +105,7 @@ final class SimulatedSecurity implements StoredVariables {
                                 IDENTITY,
                                 "own",
                                 TOKEN_LIFETIME,
-                                "600",
+                                Long.toString(LIFETIME.toSeconds()),
                                 TRUSTED_AGENT,
                                 "false",
                                 ACTUATOR,
@@ -97,7 +122,7 @@ final class SimulatedSecurity implements StoredVariables {
         lookedAtMs = cluster.nowMs();
         for (int n = 0; n < 12; n++) {
             Application application = new Application();
-            logIn(application, lookedAtMs - n * 45_000L);
+            logIn(application, lookedAtMs - n * 110_000L);
             applications.add(application);
         }
     }
@@ -110,6 +135,12 @@ final class SimulatedSecurity implements StoredVariables {
                 server.variables = Map.copyOf(stored);
             }
             server.pausedUntilMs = 0;
+            server.cached.clear();
+            server.cachesTokens = value(address, TOKEN_CACHE).equals("true");
+            server.secretOfStart =
+                    Trait.KEEPS_TOKEN_SECRET.test(cluster.machine(address).version)
+                            ? value(address, TOKEN_SECRET)
+                            : "";
             server.showsHeap = value(address, ACTUATOR).equals("*");
             server.logsSecrets =
                     !value(address, "logging.level.com.alibaba.nacos.core").equals("WARN");
@@ -149,18 +180,58 @@ final class SimulatedSecurity implements StoredVariables {
             boolean isPaused =
                     nowMs < server.pausedUntilMs && name.equals(SecuritySettings.liveKey(ENABLED));
             String known =
-                    server.variables.getOrDefault(
-                            name, server.file.getOrDefault(name, found.group(2)));
+                    name.startsWith("nacos.")
+                            ? value(server, name, nowMs)
+                            : server.variables.getOrDefault(
+                                    name,
+                                    server.file.getOrDefault(
+                                            name, found.group(2) == null ? "" : found.group(2)));
             text = text.replace(found.group(), isPaused ? "false" : known);
         }
         return text;
+    }
+
+    private String secret(Server server, long nowMs) {
+        String earliest = value(server, SecuritySettings.EARLIEST_TOKEN_SECRET, nowMs);
+        if (!earliest.isEmpty()) {
+            return earliest;
+        }
+        return server.secretOfStart.isEmpty()
+                ? value(server, TOKEN_SECRET, nowMs)
+                : server.secretOfStart;
+    }
+
+    private boolean admits(Server server, Application application, long nowMs) {
+        return nowMs <= application.expiresAtMs
+                && (application.secret.equals(secret(server, nowMs))
+                        || application.expiresAtMs
+                                <= server.cached.getOrDefault(application.secret, 0L));
+    }
+
+    /** The servers that clients can reach. */
+    private List<Server> serving() {
+        return cluster.machines.stream()
+                .filter(
+                        one ->
+                                one.process != Software.NONE
+                                        && !cluster.restarts.isRestricted(one.address))
+                .map(one -> servers.get(one.address))
+                .toList();
+    }
+
+    /** Has every server verify a token of the published secret that lasts for years. */
+    void forgeToken() {
+        servers.values().stream()
+                .filter(one -> one.cachesTokens)
+                .forEach(one -> one.cached.put(PUBLISHED, Long.MAX_VALUE));
     }
 
     private void logIn(Application application, long atMs) {
         Server server =
                 servers.get(cluster.machines.get(applications.size() % servers.size()).address);
         long lifetimeMs = Long.parseLong(value(server, TOKEN_LIFETIME, atMs)) * 1000;
-        application.secret = value(server, TOKEN_SECRET, atMs);
+        logins++;
+        application.secret = secret(server, atMs);
         application.renewAtMs = atMs + lifetimeMs * 14 / 15;
         application.expiresAtMs = atMs + lifetimeMs;
     }
@@ -171,18 +242,13 @@ final class SimulatedSecurity implements StoredVariables {
                 !servers.isEmpty() && lookedAtMs + LOOK_MS <= cluster.nowMs();
                 lookedAtMs += LOOK_MS) {
             long now = lookedAtMs + LOOK_MS;
-            List<String> secretsInForce =
-                    servers.values().stream()
+            List<Server> checking =
+                    serving().stream()
                             .filter(one -> value(one, ENABLED, now).equals("true"))
-                            .map(one -> value(one, TOKEN_SECRET, now))
                             .toList();
-            openMs += secretsInForce.size() < servers.size() ? LOOK_MS : 0;
+            openMs += checking.size() < serving().size() ? LOOK_MS : 0;
             for (Application application : applications) {
-                if (secretsInForce.stream()
-                        .anyMatch(
-                                secret ->
-                                        now > application.expiresAtMs
-                                                || !secret.equals(application.secret))) {
+                if (!checking.stream().allMatch(one -> admits(one, application, now))) {
                     refusedCalls++;
                 }
                 if (now >= application.renewAtMs) {
@@ -200,7 +266,9 @@ final class SimulatedSecurity implements StoredVariables {
                             Exposure.NO_AUTHENTICATION,
                             !secretsInForce,
                             Exposure.TOKEN_SECRET,
-                            value(address, TOKEN_SECRET).equals(PUBLISHED),
+                            secret(servers.get(address), cluster.nowMs()).equals(PUBLISHED)
+                                    || servers.get(address).cached.getOrDefault(PUBLISHED, 0L)
+                                            > cluster.nowMs(),
                             Exposure.SERVER_IDENTITY,
                             secretsInForce && value(address, IDENTITY).equals(PUBLISHED),
                             Exposure.USER_AGENT,
@@ -223,7 +291,14 @@ final class SimulatedSecurity implements StoredVariables {
     /**
      * The driver changes all servers at once, so no time passes, and a kill comes before or after.
      */
-    synchronized void edit(String address, Map<String, String> entries) {
+    synchronized void edit(String address, Map<String, String> entries) throws IOException {
+        if (address.equals(unreachable)
+                && entries.keySet().stream().anyMatch(key -> key.endsWith(IDENTITY))) {
+            throw new IOException("no route to host");
+        }
+        if (entries.containsKey(SecuritySettings.liveKey(ENABLED))) {
+            servers.get(address).pausedUntilMs = 0;
+        }
         servers.get(address).file.putAll(entries);
         logSecrets(address);
     }
@@ -248,5 +323,87 @@ final class SimulatedSecurity implements StoredVariables {
     @Override
     public List<String> finish() {
         return List.of();
+    }
+
+    synchronized Map<String, String> read(String address, List<String> keys) {
+        return keys.stream()
+                .filter(key -> servers.containsKey(address) && !value(address, key).isEmpty())
+                .collect(Collectors.toMap(key -> key, key -> value(address, key)));
+    }
+
+    @Override
+    public boolean hasLogin() {
+        return hasLogin;
+    }
+
+    @Override
+    public Set<String> administrators(String address) {
+        return administrators;
+    }
+
+    @Override
+    public int sessions(List<String> addresses) {
+        return sessions;
+    }
+
+    @Override
+    public boolean canComputeTokens(String address, String secret) {
+        return takesTokenOf(address, secret);
+    }
+
+    @Override
+    public boolean takesTokenOf(String address, String secret) {
+        return secret(servers.get(address), cluster.nowMs()).equals(secret);
+    }
+
+    @Override
+    public boolean cachesTokens(String address) {
+        return servers.get(address).cachesTokens;
+    }
+
+    @Override
+    public synchronized long cacheTokens(String address, String secret, Duration lifetime)
+            throws IOException {
+        if (!takesTokenOf(address, secret)) {
+            throw new IOException(address + " has another secret");
+        }
+        servers.get(address)
+                .cached
+                .merge(secret, cluster.nowMs() + lifetime.plusMinutes(3).toMillis(), Math::max);
+        return lifetime.toSeconds();
+    }
+
+    @Override
+    public boolean takesPassword(String address, String other) {
+        return password.equals(other);
+    }
+
+    @Override
+    public boolean hasPendingPassword() {
+        return !pendingPassword.isEmpty();
+    }
+
+    @Override
+    public String preparePassword() {
+        pendingPassword =
+                hasPendingPassword() ? pendingPassword : "generated at " + cluster.nowMs();
+        cluster.hook.accept("save the password");
+        return pendingPassword;
+    }
+
+    @Override
+    public void setPassword(String address, String other) {
+        password = other;
+        hasDefaultPassword = false;
+        administrators = Set.of("nacos");
+        cluster.hook.accept("set the password");
+    }
+
+    @Override
+    public Path adoptPassword(String other) {
+        savedPassword = other;
+        pendingPassword = "";
+        hasLogin = true;
+        return Path.of("admin-password");
     }
 }

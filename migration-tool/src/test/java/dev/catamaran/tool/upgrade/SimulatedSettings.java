@@ -3,6 +3,7 @@ package dev.catamaran.tool.upgrade;
 import dev.catamaran.tool.upgrade.settings.SettingsControl;
 import dev.catamaran.tool.upgrade.settings.SettingsControl.Result;
 import dev.catamaran.tool.upgrade.settings.TemporarySetting;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -33,9 +34,14 @@ final class SimulatedSettings implements SettingsControl {
     }
 
     @Override
-    public Result edit(String address, Map<String, String> entries) {
+    public Result edit(String address, Map<String, String> entries) throws IOException {
         cluster.security.edit(address, entries);
         return Result.RELOADED;
+    }
+
+    @Override
+    public Map<String, String> read(String address, List<String> keys) {
+        return cluster.security.read(address, keys);
     }
 
     @Override

@@ -24,6 +24,7 @@ import org.apache.hc.core5.io.CloseMode;
 import org.apache.hc.core5.net.URIBuilder;
 import org.apache.hc.core5.util.TimeValue;
 import org.apache.hc.core5.util.Timeout;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Speaks to one server as any client of its HTTP API would; nothing is ever repeated behind the
@@ -66,6 +67,7 @@ public final class NacosApi implements AutoCloseable {
     private static final TimeValue RECHECK_AFTER = TimeValue.ofMilliseconds(500);
 
     private boolean followsV3;
+    private Map<String, String> adminLogin = Map.of();
 
     private final String address;
     private final CloseableHttpClient http;
@@ -101,6 +103,12 @@ public final class NacosApi implements AutoCloseable {
     public NacosApi followingV3() {
         followsV3 = true;
         return this;
+    }
+
+    /** The same for a cluster whose v3 admin API alone needs this login. */
+    public NacosApi followingV3(Map<String, String> login) {
+        adminLogin = login;
+        return followingV3();
     }
 
     public String address() {
@@ -176,8 +184,20 @@ public final class NacosApi implements AutoCloseable {
         // the answer to an unknown route names its path; a server with authentication sends 501
         Optional<V3Call> moved =
                 V3Call.of(method, path, parameters)
-                        .filter(any -> reply.status() == 404 || reply.status() == 501)
+                        .filter(
+                                any ->
+                                        reply.status() == 404
+                                                || reply.status() == 410
+                                                || reply.status() == 501)
                         .filter(any -> reply.text().contains(path));
+        if (!adminLogin.isEmpty()
+                && moved.filter(call -> call.path().contains("/admin/")).isPresent()) {
+            String login = sendOnce("POST", "/v3/auth/user/login", adminLogin, marked).text();
+            marked.put(
+                    "Authorization",
+                    "Bearer "
+                            + JsonMapper.shared().readTree(login).path("accessToken").asString(""));
+        }
         return moved.isEmpty()
                 ? reply
                 : moved.get()

@@ -95,7 +95,7 @@ abstract class DirectUpgradeContract {
                                     folder,
                                     job,
                                     new CommandProcess(folder, job, file.times().command()),
-                                    new TrialClient(Credentials.NONE, Set.of()),
+                                    new TrialClient(() -> Credentials.NONE, Set.of()),
                                     Ticker.SYSTEM,
                                     System.out::println);
                     return new CommandTranslator(

@@ -39,7 +39,7 @@ final class DriverCli {
         this.run = run;
         this.folder = run.folder.resolve("driver");
         this.environment =
-                run.row.hasLogins()
+                run.row.hasLogins() || run.row.gainsAdminLogin()
                         ? Map.of(
                                 "CATAMARAN_FROM_USER",
                                 Hosts.ADMIN,

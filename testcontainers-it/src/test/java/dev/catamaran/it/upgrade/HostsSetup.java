@@ -274,12 +274,7 @@ final class HostsSetup extends ClusterRun {
         }
         if (row.has(Securing.OPTION)) {
             Securing securing = new Securing(this);
-            securing.play(
-                    "] secure-settings:",
-                    "] await-tokens:",
-                    "authentication is disabled, and",
-                    "every server has the new secrets",
-                    "] verify-security:");
+            securing.play("] await-tokens:", "every server has the new secrets");
             endWrites();
             audit();
             stopApplications();

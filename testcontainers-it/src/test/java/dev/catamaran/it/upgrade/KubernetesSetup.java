@@ -220,6 +220,8 @@ final class KubernetesSetup extends ContainerSetup {
         }
         if (row.has("handover")) {
             new ChartHandover(this).play();
+        } else if (row.has(Securing.OPTION)) {
+            new Securing(this).play();
         }
         if (row.has("final-files")) {
             switch (example) {

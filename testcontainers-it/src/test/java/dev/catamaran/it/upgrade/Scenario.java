@@ -159,7 +159,15 @@ public record Scenario(
 
     NacosApi observer(String server) {
         NacosApi api = new NacosApi(server);
+        if (gainsAdminLogin()) {
+            return api.followingV3(Logins.clientSettings(Hosts.ADMIN));
+        }
         return isGrpcOnly() ? api.followingV3() : api;
+    }
+
+    /** Whether servers without authentication end as a 3.x, whose admin API needs a login. */
+    boolean gainsAdminLogin() {
+        return !hasLogins() && last().startsWith("3.");
     }
 
     boolean hasLogins() {

@@ -53,7 +53,10 @@ class ScenarioIT {
                     } else if (row.has(DisturbedDump.OPTION)) {
                         new DisturbedDump((HostsSetup) run).play();
                     } else if (row.direction().equals("restart")) {
-                        run.restart();
+                        // upgrade secure has restarts of its own
+                        if (!row.has(Securing.OPTION)) {
+                            run.restart();
+                        }
                     } else if (row.isOffline()) {
                         new OfflineScenario(run).play();
                     } else if (row.isSingle()) {
@@ -65,7 +68,19 @@ class ScenarioIT {
                         new LostJournal(run).finish();
                     }
                     if (row.has("doctor")) {
-                        run.driver.expect(0, "doctor", "--members", run.servers().get(0));
+                        run.softly
+                                .assertThat(
+                                        run.driver
+                                                .expect(
+                                                        3,
+                                                        "doctor",
+                                                        "--members",
+                                                        run.servers().get(0))
+                                                .text())
+                                .contains("still open: a published token secret");
+                    }
+                    if (row.gainsAdminLogin()) {
+                        Securing.assertAdminApiIsClosed(run);
                     }
                     run.afterUpgrade();
                 });

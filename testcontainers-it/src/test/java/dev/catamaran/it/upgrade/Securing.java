@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 
 import dev.catamaran.registry.settings.DerivedIdentity;
+import dev.catamaran.tool.release.Trait;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,13 +17,23 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Runs {@code upgrade secure} on servers that have Nacos's published secret. */
 final class Securing {
     static final String OPTION = "secure";
 
     private static final String STOCK_SECRET = "SecretKey" + "0123456789".repeat(6);
-    private static final String PROTECTED = "/nacos/v1/ns/service/list?pageNo=1&pageSize=1";
+
+    /** Each second, prints every server's answer to an anonymous read. */
+    private static final String ANONYMOUS_READS =
+            """
+            while sleep 1; do
+                for server in "${@:2}"; do
+                    curl --noproxy '*' -A Catamaran-Test -sm 1 -o /dev/null -w '%{http_code}\\n' "http://$server$1"
+                done
+            done
+            """;
 
     private final ClusterRun run;
 
@@ -33,8 +44,57 @@ final class Securing {
         this.run = run;
     }
 
+    private String guarded() {
+        return run.row.last().startsWith("3.")
+                ? "/nacos/v3/client/ns/instance/list?serviceName=any"
+                : "/nacos/v1/ns/service/list?pageNo=1&pageSize=1";
+    }
+
+    private boolean needsPause() {
+        return Trait.KEEPS_TOKEN_SECRET.test(run.row.last());
+    }
+
+    /** Counts the answers to a read without credentials, until the process is ended. */
+    private Process readAnonymously(String path, Path answers) throws IOException {
+        List<String> command =
+                new ArrayList<>(List.of("bash", "-c", ANONYMOUS_READS, "reads", path));
+        command.addAll(run.servers());
+        return run.asOperator(command).redirectOutput(answers.toFile()).start();
+    }
+
+    /** No caller without a login may use the admin API, or create a user. */
+    static void assertAdminApiIsClosed(ClusterRun run) throws IOException {
+        for (String server : run.servers()) {
+            for (String call :
+                    List.of(
+                            "GET /v3/admin/core/cluster/node/self",
+                            "GET /v2/core/cluster/node/self",
+                            "POST /v3/auth/user?username=x&password=x",
+                            "POST /v1/auth/users?username=x&password=x",
+                            "GET /v1/auth/users?search=accurate&pageNo=1&pageSize=1")) {
+                String[] words = call.split(" ", 2);
+                run.softly
+                        .assertThat(
+                                run.curl(
+                                        server,
+                                        "/nacos" + words[1],
+                                        "-X",
+                                        words[0],
+                                        "-o",
+                                        "/dev/null",
+                                        "-w",
+                                        "%{http_code}"))
+                        .as("%s at %s", call, server)
+                        .isIn("403", "410");
+            }
+        }
+    }
+
     /** The setting that spares the test five hours of waiting. */
     static String shortTokens(String release) {
+        if (Trait.KEEPS_TOKEN_SECRET.test(release)) {
+            return "nacos.plugin.auth.nacos.token.expire.seconds=120";
+        }
         return "nacos.core.auth.%s.token.expire.seconds=120"
                 .formatted(release.startsWith("1.") ? "default" : "plugin.nacos");
     }
@@ -50,12 +110,33 @@ final class Securing {
                 .assertThat(run.driver.run(Map.of(), running -> {}, command()).text())
                 .contains("Plan: close", "--yes");
         long from = System.currentTimeMillis();
-        for (int n = 0; n < kills.length; n++) {
-            run.loseJournal(
-                    Pattern.compile(Pattern.quote(kills[n])),
-                    n == 0 ? command("--yes") : command("--yes", "--take-over"));
+        Path answers = run.folder.resolve("anonymous-reads.txt");
+        // during a pause, only the admin API stays protected
+        Process reader =
+                readAnonymously(
+                        needsPause() ? "/nacos/v3/admin/core/cluster/node/self" : guarded(),
+                        answers);
+        String output;
+        try {
+            for (int n = 0; n < kills.length; n++) {
+                run.loseJournal(
+                        Pattern.compile(Pattern.quote(kills[n])),
+                        n == 0 ? command("--yes") : command("--yes", "--take-over"));
+            }
+            output = run.driver.expect(0, command("--yes", "--take-over")).text();
+        } finally {
+            reader.descendants().forEach(ProcessHandle::destroyForcibly);
+            reader.destroyForcibly();
         }
-        String output = run.driver.expect(0, command("--yes", "--take-over")).text();
+        Map<String, Long> statuses =
+                Files.readAllLines(answers).stream()
+                        .collect(Collectors.groupingBy(status -> status, Collectors.counting()));
+        run.note("anonymous reads by status: " + statuses);
+        run.softly
+                .assertThat(statuses)
+                .as("anonymous reads")
+                .containsKey("403")
+                .doesNotContainKey("200");
         output.lines()
                 .filter(
                         line ->
@@ -84,10 +165,13 @@ final class Securing {
         }
     }
 
-    private static String[] command(String... options) {
+    private String[] command(String... options) {
         List<String> words =
                 new ArrayList<>(
                         List.of("upgrade", "secure", FILE, "--accept=callers-without-token"));
+        if (needsPause()) {
+            words.add("--accept=authentication-pause");
+        }
         words.addAll(List.of(options));
         return words.toArray(String[]::new);
     }
@@ -148,7 +232,7 @@ final class Securing {
                             () ->
                                     run.curl(
                                             server,
-                                            PROTECTED,
+                                            guarded(),
                                             run.asAdmin(server, run.row.last(), "GET")));
             for (String header : oldCredentials) {
                 run.softly
@@ -163,6 +247,6 @@ final class Securing {
         // as an argument, the identity would count as a leaked secret
         Path file = Files.writeString(run.folder.resolve("header"), header + "\n");
         return run.curl(
-                server, PROTECTED, "-H", "@" + file, "-o", "/dev/null", "-w", "%{http_code}");
+                server, guarded(), "-H", "@" + file, "-o", "/dev/null", "-w", "%{http_code}");
     }
 }

@@ -70,6 +70,9 @@ record SingleServerScenario(ClusterRun run, Scenario row) {
             call GET 'auth/permission/list?search=accurate&pageNo=1&pageSize=9&role=writers' | grep -o '"resource":"[^"]*"' | sort
             """;
 
+    /** The check would rightly refuse a script that uses routes which the target lacks. */
+    private static final String AS_TEST = "curl() { command curl -A Catamaran-Test \"$@\"; }\n";
+
     private static final String SEED_DEFAULT_NAMESPACE =
             """
             for name in edited deleted; do
@@ -109,7 +112,9 @@ record SingleServerScenario(ClusterRun run, Scenario row) {
                         List.of(
                                 "bash",
                                 "-ec",
-                                (hasOnlyV3(release) ? CALL_3 : CALL).formatted(run.servers().get(0))
+                                (convertsConfigs() ? AS_TEST : "")
+                                        + (hasOnlyV3(release) ? CALL_3 : CALL)
+                                                .formatted(run.servers().get(0))
                                         + script));
         bash.environment().put("PASSWORD", Logins.PASSWORD);
         return Hosts.execute(bash);

@@ -4,12 +4,14 @@ import dev.catamaran.tool.command.common.ClusterLogin;
 import dev.catamaran.tool.command.common.ExitCodes;
 import dev.catamaran.tool.command.common.MemberUrl;
 import dev.catamaran.tool.command.common.Refusals;
+import dev.catamaran.tool.explain.ClientLogins;
 import dev.catamaran.tool.explain.Explain;
 import dev.catamaran.tool.live.RefusedException;
 import dev.catamaran.tool.plan.VersionRange;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.URI;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -64,6 +66,15 @@ public final class DoctorCommand implements Callable<Integer> {
                             + " replacing the servers by hand would lose.")
     private @Nullable String to;
 
+    @Option(
+            names = "--access-log",
+            arity = "1..*",
+            paramLabel = "FILE",
+            description =
+                    "Access logs of the servers. While authentication is disabled, they show which"
+                            + " clients have credentials already.")
+    private List<Path> accessLogs = new ArrayList<>();
+
     @Mixin private ClusterLogin login = new ClusterLogin();
 
     @Option(names = "--json", description = "Print the findings as JSON.")
@@ -83,7 +94,12 @@ public final class DoctorCommand implements Callable<Integer> {
                 Optional.ofNullable(to).map(text -> PlanCommand.version(text, "--to", spec));
         Explain.Answer answer;
         try {
-            answer = Explain.examine(addresses, planned, login.access(members, addresses, spec));
+            answer =
+                    Explain.examine(
+                            addresses,
+                            planned,
+                            login.access(members, addresses, spec),
+                            ClientLogins.read(accessLogs));
         } catch (RefusedException refused) {
             return Refusals.print(refused.getMessage() + ".", spec);
         }

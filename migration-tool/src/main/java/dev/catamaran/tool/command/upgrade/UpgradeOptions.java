@@ -19,6 +19,7 @@ import dev.catamaran.tool.upgrade.job.JobProgress;
 import dev.catamaran.tool.upgrade.job.JobSpec;
 import dev.catamaran.tool.upgrade.kubernetes.JobLauncher;
 import dev.catamaran.tool.upgrade.kubernetes.KubernetesPlatform;
+import dev.catamaran.tool.upgrade.live.DriverLogin;
 import dev.catamaran.tool.upgrade.live.HttpCluster;
 import dev.catamaran.tool.upgrade.live.UpgradeJob;
 import dev.catamaran.tool.upgrade.observer.Observer;
@@ -77,7 +78,7 @@ final class UpgradeOptions {
     record Session(
             Path source,
             UpgradeFile file,
-            Credentials admin,
+            DriverLogin admin,
             String token,
             HttpCluster cluster,
             UpgradePrinter printer,
@@ -90,9 +91,7 @@ final class UpgradeOptions {
 
         /** Where jobs keep their folders, unless the operator names a place. */
         Path jobs() {
-            return file.deployment(Kubernetes.class).isPresent()
-                    ? KubernetesPlatform.JOBS
-                    : directory().resolve(JOBS);
+            return jobsOf(source, file);
         }
 
         /** The same connections, for one job of the file's route. */
@@ -164,7 +163,7 @@ final class UpgradeOptions {
                     directory(),
                     folder,
                     new CommandProcess(directory(), folder, file.times().command()),
-                    new TrialClient(admin, accepted),
+                    new TrialClient(admin::credentials, accepted),
                     Ticker.SYSTEM,
                     printer::progress);
         }
@@ -236,7 +235,16 @@ final class UpgradeOptions {
         } catch (InvalidFileException e) {
             throw new ParameterException(verb.commandLine(), String.valueOf(e.getMessage()));
         }
-        Credentials admin = login.credentials(verb);
+        Credentials given = login.credentials(verb);
+        DriverLogin admin = DriverLogin.read(jobsOf(source, file), file.addresses(), given);
+        admin.source(given)
+                .ifPresent(
+                        saved ->
+                                verb.commandLine()
+                                        .getErr()
+                                        .println(
+                                                "logging in as nacos with the password in "
+                                                        + saved));
         String token = login.token(verb);
         keepOutOfGit(source, file, verb);
         return new Session(
@@ -247,6 +255,12 @@ final class UpgradeOptions {
                 new HttpCluster(file.contextPath(), admin, token, file.rateLimit()),
                 UpgradePrinter.open(verb, json),
                 accepted());
+    }
+
+    private static Path jobsOf(Path source, UpgradeFile file) {
+        return file.deployment(Kubernetes.class).isPresent()
+                ? KubernetesPlatform.JOBS
+                : source.toAbsolutePath().resolveSibling(JOBS).normalize();
     }
 
     /** Comes before every verb, so that it also protects the folders of earlier runs. */
@@ -292,10 +306,15 @@ final class UpgradeOptions {
         }
         UpgradePrinter printer = session.printer();
         return new JobLauncher(session.source(), session.file(), printer::progress, printer::relay)
-                .run(words, session.admin(), session.token());
+                .run(words, session.admin().credentials(), session.token());
     }
 
     Set<String> accepted() {
         return Set.copyOf(accepted);
+    }
+
+    /** For an option that travels with the accepted findings, into the journal and to a Job. */
+    void accept(String word) {
+        accepted.add(word);
     }
 }

@@ -109,6 +109,10 @@ final class UpgradeRun {
         return drive(verb, purpose, false);
     }
 
+    void accept(String word) {
+        common.accept(word);
+    }
+
     int rollBack(CommandSpec verb) throws IOException, InterruptedException {
         return drive(verb, Purpose.UPGRADE, true);
     }

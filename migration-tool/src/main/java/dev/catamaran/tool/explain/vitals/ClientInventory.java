@@ -8,8 +8,10 @@ import java.net.URI;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Which clients are connected to servers of 2.x, by what they call themselves. Clients of 1.x call
@@ -20,6 +22,20 @@ final class ClientInventory {
     private static final String UNNAMED = "without a name";
 
     private ClientInventory() {}
+
+    static Set<String> addresses(HttpLook http, Map<URI, ServerKind> servers) {
+        Set<String> addresses = new TreeSet<>();
+        for (URI server : servers.keySet()) {
+            try {
+                new ServerApi(http.at(server), servers.get(server))
+                        .connections()
+                        .forEach(one -> addresses.add(one.ip()));
+            } catch (IOException silent) {
+                // who does not answer is named elsewhere
+            }
+        }
+        return addresses;
+    }
 
     /** Connections of all these servers, by client and version. */
     static SortedMap<String, Integer> of(

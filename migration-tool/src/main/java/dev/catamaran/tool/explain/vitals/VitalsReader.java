@@ -239,6 +239,11 @@ public final class VitalsReader implements AutoCloseable {
         return ClientInventory.of(http, servers, members);
     }
 
+    /** The addresses from which gRPC clients are connected, as far as these servers tell. */
+    public Set<String> clientAddresses(Map<URI, ServerKind> servers) {
+        return ClientInventory.addresses(http, servers);
+    }
+
     /** Whether the server lets this caller read its services. */
     public boolean admits(URI base) {
         try {

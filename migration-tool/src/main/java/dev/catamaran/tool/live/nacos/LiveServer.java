@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
 import org.apache.hc.client5.http.ConnectTimeoutException;
@@ -109,6 +110,15 @@ public final class LiveServer implements AutoCloseable {
     public LiveServer(
             ServerAddress address,
             Credentials credentials,
+            Duration patience,
+            Duration answerLimit) {
+        this(address, () -> credentials, patience, answerLimit);
+    }
+
+    /** The same for credentials that may change. */
+    public LiveServer(
+            ServerAddress address,
+            Supplier<Credentials> credentials,
             Duration patience,
             Duration answerLimit) {
         this.address = requireNonNull(address, "address is null");

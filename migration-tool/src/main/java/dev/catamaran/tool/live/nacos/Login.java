@@ -5,6 +5,7 @@ import dev.catamaran.tool.live.RefusedException;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import tools.jackson.databind.JsonNode;
 
 /** A server's token: fetched when first needed, and again when it is old or was refused. */
@@ -23,20 +24,20 @@ final class Login {
         ServerReply send(ServerCall call, String token) throws IOException;
     }
 
-    private final Credentials credentials;
+    private final Supplier<Credentials> credentials;
     private final Sender sender;
     private String token = "";
     private long renewAtNanos;
     private long lifetimeSeconds;
 
-    Login(Credentials credentials, Sender sender) {
+    Login(Supplier<Credentials> credentials, Sender sender) {
         this.credentials = credentials;
         this.sender = sender;
     }
 
     /** A token that is good for now; empty if there is no login. */
     synchronized String token() throws IOException {
-        if (credentials.isNone()) {
+        if (credentials.get().isNone()) {
             return "";
         }
         if (token.isEmpty() || System.nanoTime() - renewAtNanos > 0) {
@@ -53,7 +54,7 @@ final class Login {
 
     /** Another token, after this answer refused the last one. */
     synchronized String again(ServerReply refused) throws IOException {
-        if (credentials.isNone()) {
+        if (credentials.get().isNone()) {
             throw new RefusedException(
                     refused.call()
                             + " was refused ("
@@ -71,7 +72,7 @@ final class Login {
      * available}), to a wrong password.
      */
     private boolean isRefusal(ServerReply reply) {
-        String user = credentials.user();
+        String user = credentials.get().user();
         return reply.status() == 401
                 || reply.status() == 403
                 || (reply.status() == 500
@@ -94,8 +95,8 @@ final class Login {
             ServerReply reply =
                     sender.send(
                             ServerCall.of("POST", path)
-                                    .with("username", credentials.user())
-                                    .with("password", credentials.password()),
+                                    .with("username", credentials.get().user())
+                                    .with("password", credentials.get().password()),
                             "");
             JsonNode json = reply.anyJson();
             String fresh =
@@ -123,7 +124,7 @@ final class Login {
             boolean noUpstream = last != null && last.status() == 501;
             throw new RefusedException(
                     "the login of user "
-                            + credentials.user()
+                            + credentials.get().user()
                             + " was refused. Check the user and the password"
                             + (noUpstream
                                     ? ", and for a member that catamaran.config.upstream is set"

@@ -1,6 +1,7 @@
 package dev.catamaran.tool.upgrade.check;
 
 import dev.catamaran.judgement.MemberVersion;
+import dev.catamaran.tool.companion.Nacos3Settings;
 import dev.catamaran.tool.companion.SecurityNotes;
 import dev.catamaran.tool.companion.SettingsReport;
 import dev.catamaran.tool.release.Advisory;
@@ -16,6 +17,7 @@ import dev.catamaran.tool.upgrade.callers.LoggedCall;
 import dev.catamaran.tool.upgrade.file.TargetPlugins;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
 import dev.catamaran.tool.upgrade.hold.Holds;
+import dev.catamaran.tool.upgrade.impact.AdminLoginImpact;
 import dev.catamaran.tool.upgrade.impact.ImpactCheck;
 import dev.catamaran.tool.upgrade.observer.Observer;
 import dev.catamaran.tool.upgrade.plan.Baseline;
@@ -160,7 +162,7 @@ public record UpgradeCheck(
         targets.addAll(result.releases());
         if (healthy) {
             result =
-                    result.and(security(targets, accepted))
+                    result.and(security(cluster, targets, accepted))
                             .withNotes(healthNote(inventory, result.releases()));
             TargetCheck needs = readTargets(cluster, result, accepted);
             result =
@@ -185,6 +187,16 @@ public record UpgradeCheck(
                 accessLog = accessLog.without(past);
                 result = result.withNotes(updatedSdksNote(past));
             }
+            result =
+                    result.and(
+                            new AdminLoginCheck(observer, accepted)
+                                    .run(
+                                            cluster,
+                                            result.releases(),
+                                            accessLog,
+                                            hasAdapter
+                                                    || result.releases().stream()
+                                                            .noneMatch(Trait.LACKS_V1_API::test)));
             ImpactCheck impact =
                     new ImpactCheck(
                             observer.cluster().usage(),
@@ -294,7 +306,7 @@ public record UpgradeCheck(
     }
 
     /** Refuses a target that would have a critical hole in the configuration that runs now. */
-    private CheckResult security(List<String> targets, Set<String> accepted) {
+    private CheckResult security(ClusterState cluster, List<String> targets, Set<String> accepted) {
         SecurityState now;
         try {
             now = observer.security();
@@ -306,7 +318,15 @@ public record UpgradeCheck(
         }
         List<Finding> findings = new ArrayList<>();
         List<String> notes = new ArrayList<>();
-        if (now.has(Exposure.DEFAULT_PASSWORD)) {
+        boolean getsNewPassword =
+                !accepted.contains(AdminLoginImpact.KEEPS_PASSWORD)
+                        && targets.stream()
+                                .filter(Trait.NACOS_3::test)
+                                .anyMatch(
+                                        target ->
+                                                new AdminLoginCheck(observer, accepted)
+                                                        .applies(cluster, target, now));
+        if (now.has(Exposure.DEFAULT_PASSWORD) && !getsNewPassword) {
             notes.add(
                     SecurityNotes.PREFIX
                             + "the user nacos has the default password. Change it in the console,"
@@ -330,7 +350,7 @@ public record UpgradeCheck(
             boolean isAccepted =
                     accepted.contains(advisory.id())
                             || (advisory.condition() == Advisory.Condition.NO_AUTHENTICATION
-                                    && accepted.contains("open-admin-api"));
+                                    && accepted.contains(Nacos3Settings.OPEN_ADMIN_API));
             if (!isAccepted) {
                 findings.add(
                         new Finding(

@@ -213,7 +213,7 @@ public abstract class EngineCheck {
                 locales.put(image, engines.get(0).shellIn(image).utf8Locale());
             }
             platform.saved.saveLocales(locales);
-            Optional<String> seed = platform.saved.secretSeed(toNacos3);
+            Optional<String> seed = platform.saved.secretSeed(toNacos3, accepted);
             for (Map.Entry<String, ContainerSettings> node : settings.entrySet()) {
                 List<String> mounted = mounts.getOrDefault(node.getKey(), List.of());
                 ContainerSettings later =

@@ -14,6 +14,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -99,9 +100,9 @@ public record SavedFiles(Path folder, String remedy) {
         return folder.resolve(server + ".settings.json");
     }
 
-    public Optional<String> secretSeed(boolean create) throws IOException {
+    public Optional<String> secretSeed(boolean create, Set<String> accepted) throws IOException {
         if (create) {
-            AuthSecretSeed.create(processFile("any"));
+            AuthSecretSeed.create(processFile("any"), accepted);
         }
         return AuthSecretSeed.read(processFile("any"));
     }

@@ -8,6 +8,7 @@ import dev.catamaran.tool.upgrade.job.RunningJob;
 import dev.catamaran.tool.upgrade.job.Saved;
 import dev.catamaran.tool.upgrade.observer.Observer;
 import dev.catamaran.tool.upgrade.plan.Fingerprint;
+import dev.catamaran.tool.upgrade.plan.Step;
 import dev.catamaran.tool.upgrade.port.StepFailedException;
 import java.io.IOException;
 import java.time.Duration;
@@ -45,16 +46,25 @@ public record FingerprintGate(Observer observer, RunningJob job, Set<String> acc
     /** Gives the nodes 20 s from the time since which they are ready, and at least 10 s. */
     public void require(long readySinceMs)
             throws IOException, StepFailedException, InterruptedException {
-        Fingerprint before = job.store().read(Saved.FINGERPRINT).orElse(Fingerprint.NONE);
+        Fingerprint saved = job.store().read(Saved.FINGERPRINT).orElse(Fingerprint.NONE);
         // a member that deviates may be the reason for a rollback
-        if (before.probes().isEmpty() || job.progress().rollback()) {
+        if (saved.probes().isEmpty() || job.progress().rollback()) {
             return;
         }
+        Fingerprint before =
+                job.progress().step(Step.Kind.ADMIN_LOGIN).isPresent()
+                        ? saved.withProtectedAdminApi()
+                        : saved;
         Set<String> ignored = new HashSet<>(accepted);
         if (job.spec().keepsRelease()) {
             // a restart is how an operator changes a setting
             before.probes().keySet().stream()
                     .filter(probe -> probe.startsWith(SettingEffects.PREFIX))
+                    .forEach(ignored::add);
+        }
+        if (job.progress().restartsWithoutAuthentication()) {
+            before.probes().keySet().stream()
+                    .filter(probe -> probe.startsWith(Fingerprint.ANONYMOUS))
                     .forEach(ignored::add);
         }
         if (job.progress().pausesChecks()) {

@@ -37,7 +37,8 @@ public record Holds(List<Hold> all) {
                             ExpiryPause.HOLD,
                             SettingsHold.HOLD,
                             AuthenticationHold.HOLD,
-                            TokenLifetimeHold.HOLD));
+                            TokenLifetimeHold.HOLD,
+                            TokenCacheHold.HOLD));
 
     private static final Duration READ_LIMIT = Duration.ofSeconds(10);
 

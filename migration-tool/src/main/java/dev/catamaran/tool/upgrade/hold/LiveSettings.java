@@ -1,6 +1,8 @@
 package dev.catamaran.tool.upgrade.hold;
 
+import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.tool.live.Parallel;
+import dev.catamaran.tool.release.SettingNames;
 import dev.catamaran.tool.security.Exposure;
 import dev.catamaran.tool.security.SecurityState;
 import dev.catamaran.tool.upgrade.observer.Observer;
@@ -24,6 +26,8 @@ public record LiveSettings(Observer observer, PlatformInspector platform) {
 
     public static final Duration RELOAD_LIMIT = Duration.ofSeconds(15);
 
+    private static final String STOCK_LIFETIME = "18000";
+
     /** A change at one server. */
     public interface Change {
         SettingsControl.Result at(SettingsControl control, String address)
@@ -34,9 +38,61 @@ public record LiveSettings(Observer observer, PlatformInspector platform) {
         this(context.observer(), context.job().inspector());
     }
 
+    private String release() throws IOException {
+        return observer.state()
+                .oldestRelease()
+                .map(MemberVersion::text)
+                .orElseThrow(() -> new IOException("no server tells its release"));
+    }
+
+    /** The values that one server has. */
+    public Map<String, String> read(String address, List<String> keys)
+            throws IOException, InterruptedException {
+        return SecuritySettings.read(platform.settingsControl(), address, release(), keys);
+    }
+
+    /** Whether the settings of any server have Nacos's token cache on. */
+    public boolean cachesTokens() throws IOException, InterruptedException {
+        for (String address : observer.addresses()) {
+            if (Boolean.parseBoolean(
+                    read(address, List.of(SecuritySettings.TOKEN_CACHE))
+                            .get(SecuritySettings.TOKEN_CACHE))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** The longest token lifetime that any server has now. */
+    public Duration tokenLifetime() throws IOException, InterruptedException {
+        long longest = 0;
+        for (String address : observer.addresses()) {
+            Map<String, String> values =
+                    read(
+                            address,
+                            List.of(SecuritySettings.TOKEN_CACHE, SecuritySettings.TOKEN_LIFETIME));
+            String configured =
+                    values.getOrDefault(SecuritySettings.TOKEN_LIFETIME, STOCK_LIFETIME);
+            // a login tells what is left of its token: a second less, or anything if that is a
+            // cached one
+            longest =
+                    Math.max(
+                            longest,
+                            Boolean.parseBoolean(values.get(SecuritySettings.TOKEN_CACHE))
+                                            && configured.matches("\\d{1,18}")
+                                    ? Long.parseLong(configured)
+                                    : (observer.cluster().tokenLifetime(address).toSeconds() + 9)
+                                            / 10
+                                            * 10);
+        }
+        return Duration.ofSeconds(longest);
+    }
+
     /** Sets values for good. A host reloads them, and a container gets them at its next start. */
-    public void store(Map<String, String> settings)
+    public void store(Map<String, String> values)
             throws IOException, StepFailedException, InterruptedException {
+        Map<String, String> settings = new TreeMap<>(values);
+        SettingNames.ofServer(release()).addReferences(settings);
         Optional<StoredVariables> stored = platform.storedVariables();
         if (stored.isPresent()) {
             stored.get().edit(variables -> SecuritySettings.set(variables, settings));

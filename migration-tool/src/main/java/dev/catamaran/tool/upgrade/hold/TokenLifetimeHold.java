@@ -1,6 +1,5 @@
 package dev.catamaran.tool.upgrade.hold;
 
-import dev.catamaran.tool.upgrade.job.Mark;
 import dev.catamaran.tool.upgrade.job.RunningJob;
 import dev.catamaran.tool.upgrade.observer.Observer;
 import dev.catamaran.tool.upgrade.plan.Held;
@@ -25,15 +24,6 @@ public final class TokenLifetimeHold implements Hold {
 
     public static final TokenLifetimeHold HOLD = new TokenLifetimeHold();
 
-    /**
-     * Java SDKs look at their token every 5 s, and renew it in the last fifteenth of its life at
-     * the latest. They would let a shorter one expire.
-     */
-    public static final Duration SHORT = Duration.ofSeconds(90);
-
-    /** The time in which every Java SDK replaces a short-lived token. */
-    public static final Duration RENEWAL = SHORT.plusSeconds(5);
-
     private TokenLifetimeHold() {}
 
     @Override
@@ -57,21 +47,14 @@ public final class TokenLifetimeHold implements Hold {
     }
 
     /** The operator's lifetime, which an earlier run may have shortened. */
-    public static Duration former(Observer observer, List<Held> holds) throws IOException {
+    public static Duration former(LiveSettings settings, List<Held> holds)
+            throws IOException, InterruptedException {
         for (Held held : holds) {
             if (held instanceof Held.TokenLifetime lifetime) {
                 return Duration.ofSeconds(lifetime.formerSeconds());
             }
         }
-        long longest = 0;
-        for (String address : observer.addresses()) {
-            // a server reports what is left of the token, which may be a second less
-            longest =
-                    Math.max(
-                            longest,
-                            (observer.cluster().tokenLifetime(address).toSeconds() + 9) / 10 * 10);
-        }
-        return Duration.ofSeconds(longest);
+        return settings.tokenLifetime();
     }
 
     /** A container takes the short lifetime at its next start. */
@@ -79,17 +62,27 @@ public final class TokenLifetimeHold implements Hold {
     public void take(RunContext context)
             throws IOException, StepFailedException, InterruptedException {
         RunningJob job = context.job();
-        long seconds =
-                context.observer()
-                        .retry(
-                                "the token lifetime",
-                                () -> former(context.observer(), job.progress().holds()))
-                        .toSeconds();
+        Observer observer = context.observer();
+        LiveSettings settings = new LiveSettings(context);
+        Duration former =
+                observer.retry(
+                        "the token lifetime", () -> former(settings, job.progress().holds()));
+        ShortTokens tokens =
+                ShortTokens.choose(
+                        former,
+                        observer.retry(
+                                "the applications",
+                                () -> observer.cluster().logins().sessions(observer.addresses())),
+                        job.progress().step(Step.Kind.CACHE_TOKENS).isPresent()
+                                || settings.cachesTokens());
+        long seconds = former.toSeconds();
         job.setHeld(new Held.TokenLifetime(seconds), true);
         job.share();
         context.gate().canaries().noteInLock(name(), Optional.of(Long.toString(seconds)));
-        new LiveSettings(context)
-                .store(Map.of(SecuritySettings.TOKEN_LIFETIME, Long.toString(SHORT.toSeconds())));
+        settings.store(
+                Map.of(
+                        SecuritySettings.TOKEN_LIFETIME,
+                        Long.toString(tokens.lifetime().toSeconds())));
     }
 
     /** It lasts across paused runs, until the job has no change of the secrets ahead. */
@@ -97,11 +90,7 @@ public final class TokenLifetimeHold implements Hold {
     public void release(RunContext context, Occasion occasion)
             throws IOException, StepFailedException, InterruptedException {
         RunningJob job = context.job();
-        boolean isNeeded =
-                !job.has(Mark.SECRETS_CHANGED_AT)
-                        && job.progress().remaining().stream()
-                                .anyMatch(step -> step.kind() == Step.Kind.CHANGE_SECRETS);
-        if (occasion != Occasion.CALM || isNeeded) {
+        if (occasion != Occasion.CALM || job.progress().needsShortTokens()) {
             return;
         }
         for (Held.TokenLifetime held : job.holds(Held.TokenLifetime.class)) {

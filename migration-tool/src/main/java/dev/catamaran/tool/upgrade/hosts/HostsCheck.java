@@ -103,7 +103,10 @@ record HostsCheck(
         String seed = AuthSecretSeed.random();
         for (RemoteHost node : nodes) {
             try {
-                seed = node.saveSecretSeed(seed, !node.equals(nodes.get(0)));
+                if (node.equals(nodes.get(0))) {
+                    seed = AuthSecretSeed.withChoice(node.saveSecretSeed(seed, false), accepted);
+                }
+                node.saveSecretSeed(seed, true);
             } catch (IOException e) {
                 String remedy = "repair that, and run the check again";
                 return Optional.of(Finding.of(node.host().address(), "node-unusable", e, remedy));

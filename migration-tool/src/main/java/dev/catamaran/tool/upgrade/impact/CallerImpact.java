@@ -192,6 +192,8 @@ public final class CallerImpact {
         return isBeforeCutoff(call, accepted)
                 || PublicRoutes.isHealthCheck(route)
                 || RouteImpact.isFallback(call)
+                || (accepted.contains(AdminLoginImpact.ROUTES_CLOSED)
+                        && PublicRoutes.isOldAdminRoute(route))
                 || BehaviorChange.ALL.stream()
                         .filter(change -> accepted.contains(change.name()))
                         .anyMatch(change -> change.calls().matcher(call.text()).find())
@@ -220,7 +222,7 @@ public final class CallerImpact {
         return new Finding("", check, evidence, remedy + once + regardless);
     }
 
-    private static boolean isBeforeCutoff(LoggedCall call, Set<String> accepted) {
+    static boolean isBeforeCutoff(LoggedCall call, Set<String> accepted) {
         return accepted.stream()
                 .filter(key -> key.startsWith(CALLS_UNTIL))
                 .flatMap(key -> cutoff(key).stream())

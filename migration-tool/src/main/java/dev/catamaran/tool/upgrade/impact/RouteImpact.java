@@ -249,9 +249,13 @@ record RouteImpact(String from, String to, Usage usage, Set<String> named) {
 
     /**
      * A Java SDK with gRPC asks for the server's status over HTTP only while it is disconnected.
+     * From 2.3 on, it registers over HTTP only at servers before 2.3.
      */
     static boolean isFallback(LoggedCall call) {
-        return CallerImpact.route(call).equals(PublicRoutes.sdkStatus())
-                && call.userAgent().matches("Nacos-Java-Client:v[2-9].*");
+        String route = CallerImpact.route(call);
+        return (route.equals(PublicRoutes.sdkStatus())
+                        && call.userAgent().matches("Nacos-Java-Client:v[2-9].*"))
+                || (PublicRoutes.isRegistration(route)
+                        && call.userAgent().matches("Nacos-Java-Client:v(2\\.[3-9]|[3-9]).*"));
     }
 }

@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade.job;
 
+import dev.catamaran.tool.release.Trait;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.plan.Held;
 import dev.catamaran.tool.upgrade.plan.Step;
@@ -79,6 +80,34 @@ public record JobProgress(
     /** Whether the job may have paused the expiry checks of any server. */
     public boolean pausesChecks() {
         return !holds(Held.Checks.class).isEmpty() || !holds(Held.StoredChecks.class).isEmpty();
+    }
+
+    /** Whether a step of this kind is the current one, or lies ahead. */
+    public boolean awaits(Step.Kind kind) {
+        return remaining().stream().anyMatch(step -> step.kind() == kind);
+    }
+
+    /**
+     * Whether the job's restarts now give the servers another token secret, one after the other.
+     */
+    public boolean restartsWithNewSecret() {
+        return step(Step.Kind.CHANGE_SECRETS).isPresent()
+                && !awaits(Step.Kind.CHANGE_SECRETS)
+                && Trait.KEEPS_TOKEN_SECRET.test(spec.to());
+    }
+
+    /** Whether clients need no token meanwhile, since they could not use one at every server. */
+    public boolean restartsWithoutAuthentication() {
+        return restartsWithNewSecret()
+                && awaits(Step.Kind.ENABLE_AUTHENTICATION)
+                && !has(Mark.RENEWED);
+    }
+
+    /** Whether tokens must stay short, because applications will have to replace theirs. */
+    public boolean needsShortTokens() {
+        return step(Step.Kind.ENABLE_AUTHENTICATION).isPresent()
+                ? awaits(Step.Kind.ENABLE_AUTHENTICATION) && !has(Mark.RENEWED)
+                : awaits(Step.Kind.CHANGE_SECRETS) && !has(Mark.SECRETS_CHANGED_AT);
     }
 
     public List<Step> remaining() {

@@ -16,6 +16,12 @@ public enum Mark {
     /** The step may have ordered its phase, or closed the double write. */
     ORDERED("ordered", Scope.STEP),
     SOAKING_SINCE("soaking since", Scope.STEP),
+    /** The digest of the new server identity, which some servers may have already. */
+    NEW_SECRETS("new secrets", Scope.STEP),
+    /** The seconds for which the tokens of the old secret last. */
+    SHORT_LIFETIME("short lifetime", Scope.STEP),
+    /** Every application has replaced its token since the change of the secret. */
+    RENEWED("renewed", Scope.STEP),
     /** When the last server took the new secrets. */
     SECRETS_CHANGED_AT("secrets changed at", Scope.STEP),
     /** When authentication was disabled for the change of the token secret. */

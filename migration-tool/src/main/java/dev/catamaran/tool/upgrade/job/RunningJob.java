@@ -400,6 +400,16 @@ public final class RunningJob implements TemporarySettings.Journal {
     }
 
     /**
+     * Starts a server that this step has started before, and leaves its data and files as they are.
+     */
+    public void startAgain(CommandName name, String address)
+            throws IOException, StepFailedException, InterruptedException {
+        set(State.BEGUN, name, address);
+        observer.say(name.key() + " " + address);
+        finishStart(name, address);
+    }
+
+    /**
      * An operator's stop script often fails when nothing runs, which is no failure of the step. A
      * built-in stop that fails may have left a server that hangs.
      */

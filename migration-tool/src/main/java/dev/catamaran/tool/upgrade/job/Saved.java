@@ -7,6 +7,7 @@ import dev.catamaran.tool.upgrade.plan.Baseline;
 import dev.catamaran.tool.upgrade.plan.Content;
 import dev.catamaran.tool.upgrade.plan.Fingerprint;
 import dev.catamaran.tool.upgrade.port.ContentClient;
+import dev.catamaran.tool.upgrade.settings.Secrets;
 
 /** A value that is too large for the journal, and so has a file in the job's folder. */
 public record Saved<T>(String file, Class<T> type) {
@@ -28,6 +29,9 @@ public record Saved<T>(String file, Class<T> type) {
     /** The security holes that were open before the first step. */
     public static final Saved<SecurityState> SECURITY =
             new Saved<>("security.json", SecurityState.class);
+
+    /** The secrets of a server that is being rolled back, until the earlier release has them. */
+    public static final Saved<Secrets> SECRETS = new Saved<>("secrets.json", Secrets.class);
 
     /** The configs that existed before the last stop. */
     public static final Saved<ConfigKey[]> CONFIGS = new Saved<>("configs.json", ConfigKey[].class);

@@ -16,6 +16,7 @@ import dev.catamaran.tool.upgrade.port.StepFailedException.Refused;
 import dev.catamaran.tool.upgrade.port.Ticker;
 import dev.catamaran.tool.upgrade.process.GitIgnore;
 import dev.catamaran.tool.upgrade.report.ResultsFolder;
+import dev.catamaran.tool.upgrade.settings.SecuritySettings;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -51,8 +52,13 @@ public final class JobLauncher {
 
     /** Lists the files that come back: the newest report, and the final files. */
     private static final String RESULTS =
-            "cd %s && { ls -t %s/*/report.html | head -n 1; find %s -type f; true; } 2>/dev/null"
-                    .formatted(Workspace.MOUNTED, Workspace.JOBS, Workspace.FINAL);
+            "cd %s && { ls -t %s/*/report.html | head -n 1; ls %s/%s-*; find %s -type f; true; } 2>/dev/null"
+                    .formatted(
+                            Workspace.MOUNTED,
+                            Workspace.JOBS,
+                            Workspace.JOBS,
+                            SecuritySettings.PASSWORD_FILE,
+                            Workspace.FINAL);
 
     private final Path source;
     private final UpgradeFile file;

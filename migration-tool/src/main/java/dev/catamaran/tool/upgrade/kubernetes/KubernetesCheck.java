@@ -141,7 +141,7 @@ final class KubernetesCheck {
             workspace.saved().saveLocales(next.locales());
             workspace.saveStatefulSet(next.templates().workload().json());
 
-            Optional<String> seed = workspace.saved().secretSeed(toNacos3);
+            Optional<String> seed = workspace.saved().secretSeed(toNacos3, accepted);
             for (Map.Entry<String, ContainerSettings> node : settings.entrySet()) {
                 ContainerSettings later =
                         node.getValue().forRelease(releases.target(), seed, workload.mountPaths());

@@ -26,6 +26,7 @@ import dev.catamaran.tool.upgrade.plan.Software;
 import dev.catamaran.tool.upgrade.port.Canary;
 import dev.catamaran.tool.upgrade.port.ClusterClient;
 import dev.catamaran.tool.upgrade.port.ContentClient;
+import dev.catamaran.tool.upgrade.port.LoginClient;
 import dev.catamaran.tool.upgrade.port.RestartClient;
 import dev.catamaran.tool.upgrade.port.SwapClient;
 import dev.catamaran.tool.upgrade.watch.Liveness;
@@ -63,7 +64,7 @@ public final class HttpCluster implements ClusterClient, AutoCloseable {
     }
 
     private final String contextPath;
-    private final Credentials credentials;
+    private final DriverLogin login;
     private final String adminToken;
     private final Map<String, NodeReader> nodes = new ConcurrentHashMap<>();
     private final Set<String> namespaces = ConcurrentHashMap.newKeySet();
@@ -77,7 +78,7 @@ public final class HttpCluster implements ClusterClient, AutoCloseable {
      * @param adminToken for the members' admin API; empty to use the login there too
      */
     public HttpCluster(String contextPath, Credentials credentials, String adminToken) {
-        this(contextPath, credentials, adminToken, UpgradeFile.DEFAULT_RATE_LIMIT);
+        this(contextPath, DriverLogin.of(credentials), adminToken, UpgradeFile.DEFAULT_RATE_LIMIT);
     }
 
     /**
@@ -85,10 +86,10 @@ public final class HttpCluster implements ClusterClient, AutoCloseable {
      * delays it.
      */
     public HttpCluster(
-            String contextPath, Credentials credentials, String adminToken, int callsPerSecond) {
+            String contextPath, DriverLogin login, String adminToken, int callsPerSecond) {
         this.callsPerSecond = callsPerSecond;
         this.contextPath = contextPath;
-        this.credentials = credentials;
+        this.login = login;
         this.adminToken = adminToken;
     }
 
@@ -103,7 +104,7 @@ public final class HttpCluster implements ClusterClient, AutoCloseable {
 
     private NodeReader connect(String address) {
         ServerAddress url = new ServerAddress("http://" + address, contextPath);
-        LiveServer server = new LiveServer(url, credentials, PATIENCE, ANSWER_LIMIT);
+        LiveServer server = new LiveServer(url, login::credentials, PATIENCE, ANSWER_LIMIT);
         server.limitRate(callsPerSecond);
         LiveServer anonymous = new LiveServer(url, Credentials.NONE, PATIENCE);
         AdminClient admin = new AdminClient(server, adminToken, () -> jobToken.read());
@@ -263,7 +264,12 @@ public final class HttpCluster implements ClusterClient, AutoCloseable {
 
     @Override
     public RestartClient restarts() {
-        return new HttpRestartClient(this::reader, contextPath, credentials);
+        return new HttpRestartClient(this::reader, contextPath, login.credentials());
+    }
+
+    @Override
+    public LoginClient logins() {
+        return new HttpLoginClient(this::reader, this, login);
     }
 
     @Override

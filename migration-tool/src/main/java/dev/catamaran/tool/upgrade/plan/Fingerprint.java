@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * How a node treats its clients: the outcome of each probe by the probe's name, such as {@code
@@ -62,6 +63,17 @@ public record Fingerprint(Map<String, String> probes) {
                     }
                 });
         return changed;
+    }
+
+    /** This fingerprint for servers whose admin API and console need a login from 3.x on. */
+    public Fingerprint withProtectedAdminApi() {
+        Map<String, String> next = new TreeMap<>(probes);
+        // on 3.x, these probes use the admin API
+        Stream.of("list", "registration", "config-write")
+                .forEach(probe -> next.remove(ANONYMOUS + probe));
+        next.put(SettingEffects.ADMIN_LOGIN, SettingEffects.REQUIRED);
+        next.put(SettingEffects.CONSOLE_LOGIN, SettingEffects.REQUIRED);
+        return new Fingerprint(next);
     }
 
     public boolean checksAre(boolean on) {

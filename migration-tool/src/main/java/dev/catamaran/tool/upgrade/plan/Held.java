@@ -13,7 +13,8 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
     @JsonSubTypes.Type(value = Held.Checks.class, name = "checks"),
     @JsonSubTypes.Type(value = Held.StoredChecks.class, name = "stored-checks"),
     @JsonSubTypes.Type(value = Held.Setting.class, name = "setting"),
-    @JsonSubTypes.Type(value = Held.TokenLifetime.class, name = "token-lifetime")
+    @JsonSubTypes.Type(value = Held.TokenLifetime.class, name = "token-lifetime"),
+    @JsonSubTypes.Type(value = Held.TokenCache.class, name = "token-cache")
 })
 public sealed interface Held {
 
@@ -47,6 +48,13 @@ public sealed interface Held {
         @Override
         public String describe() {
             return "The setting %s at %s may not be %d again.".formatted(key, server, formerValue);
+        }
+    }
+
+    record TokenCache() implements Held {
+        @Override
+        public String describe() {
+            return "The servers' token cache may still be on.";
         }
     }
 

@@ -80,6 +80,10 @@ public record Step(Kind kind, int number, String from, String to) {
                 PREPARES,
                 ENDANGERS_CONTENT,
                 DISTURBS_WRITES),
+        ADMIN_LOGIN(
+                "set up the administrator that the admin API and the console will need",
+                ANY,
+                PREPARES),
         COMPANION("start the companion", ANY, List.of(START_COMPANION), PREPARES),
         PROVE(
                 "start Nacos 2.x as a trial with each server's settings, outside the cluster",
@@ -175,9 +179,12 @@ public record Step(Kind kind, int number, String from, String to) {
         RESTART("restart a server, the leader last", NEW, HOOKS, RESTARTS),
         SECURE_SETTINGS(
                 "change the settings that need no waiting, and prepare any change of secrets", NEW),
+        CACHE_TOKENS("have the servers cache tokens from their next start on", NEW),
+        ENABLE_AUTHENTICATION(
+                "wait until every application has a new token, and enable authentication again",
+                NEW),
         AWAIT_TOKENS("wait until every application has a short-lived token", NEW),
-        CHANGE_SECRETS(
-                "replace the published secrets at all servers at once", NEW, DISTURBS_WRITES),
+        CHANGE_SECRETS("replace the secrets at all servers at once", NEW, DISTURBS_WRITES),
         VERIFY_SECURITY("confirm that every server refuses the old credentials", NEW);
 
         private final String title;

@@ -35,8 +35,6 @@ public record NodeSettings(
         @Nullable String database,
         @Nullable String authentication) {
 
-    private static final String OPEN_ADMIN_API = "open-admin-api";
-
     /** A finding as the verbs on a node print it. */
     record Problem(String check, String evidence, String remedy) {
 
@@ -96,11 +94,10 @@ public record NodeSettings(
             String open =
                     "authentication is disabled, so the admin API and the console of Nacos 3.x will"
                             + " be open to everyone, although a stock installation protects them";
-            if (accepted.contains(OPEN_ADMIN_API)) {
+            if (accepted.contains(Nacos3Settings.OPEN_ADMIN_API)) {
                 notes.add(SecurityNotes.PREFIX + open + ". Enable authentication to protect both.");
             } else {
-                String remedy = "enable authentication first, or add --accept " + OPEN_ADMIN_API;
-                findings.add(new Finding("", OPEN_ADMIN_API, open, remedy));
+                notes.removeIf(SecurityNotes::endsWithProtection);
             }
         }
         List<String> all = new ArrayList<>(notes);

@@ -1,6 +1,5 @@
 package dev.catamaran.tool.upgrade.platform;
 
-import dev.catamaran.tool.companion.SettingEffects;
 import dev.catamaran.tool.companion.SettingsReport;
 import dev.catamaran.tool.live.Credentials;
 import dev.catamaran.tool.live.ServerAddress;
@@ -16,10 +15,11 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /** Tests a trial server over HTTP. */
 public class TrialClient {
-    private final Credentials admin;
+    private final Supplier<Credentials> admin;
     private final Set<String> accepted;
     private volatile Optional<ReadSample> sample = Optional.empty();
 
@@ -29,13 +29,13 @@ public class TrialClient {
         List<String> run(ServerAddress trial) throws IOException, InterruptedException;
     }
 
-    public TrialClient(Credentials admin, Set<String> accepted) {
+    public TrialClient(Supplier<Credentials> admin, Set<String> accepted) {
         this.admin = admin;
         this.accepted = accepted;
     }
 
     public Credentials admin() {
-        return admin;
+        return admin.get();
     }
 
     public boolean comparesContent() {
@@ -72,12 +72,7 @@ public class TrialClient {
     public Exercise begin(Member node, String contextPath, SettingsReport settings)
             throws IOException {
         boolean derby = Boolean.TRUE.equals(settings.derby());
-        boolean needsLogin =
-                settings.logins()
-                        || (!admin.isNone()
-                                && SettingEffects.protectsAdminApi(
-                                        new ServerAddress("http://" + node, contextPath)));
-        Credentials login = needsLogin ? admin : Credentials.NONE;
+        Credentials login = admin();
         Credentials trialLogin =
                 derby && !settings.usesAuthenticationPlugin() ? Credentials.NONE : login;
         TrialComparison comparison =

@@ -67,4 +67,7 @@ public interface ClusterClient extends ClusterReader {
     /** The calls that only the rolling and the single way need. */
     @Override
     SwapClient swaps();
+
+    @Override
+    LoginClient logins();
 }

@@ -66,6 +66,8 @@ public interface ClusterReader {
 
     ContentClient content();
 
+    LoginReader logins();
+
     UsageClient usage();
 
     /** The reads of a {@link RestartClient} that the check needs too. */
@@ -100,5 +102,28 @@ public interface ClusterReader {
 
         /** The release that a server's member list gives for a peer; empty if it has none. */
         String listedRelease(String address, String peer) throws IOException;
+    }
+
+    /** The part of {@link LoginClient} that stores nothing. */
+    interface LoginReader {
+        /** Whether the driver has credentials. */
+        boolean hasLogin();
+
+        Set<String> administrators(String address) throws IOException;
+
+        /** How many tokens the applications hold. An SDK has one for naming and one for configs. */
+        int sessions(List<String> addresses) throws IOException;
+
+        /** Whether this secret gives exactly the token that the server issues to the driver. */
+        boolean canComputeTokens(String address, String secret) throws IOException;
+
+        /** Whether the server admits a token that is signed with this secret. */
+        boolean takesTokenOf(String address, String secret) throws IOException;
+
+        /** Whether two logins get the same token. */
+        boolean cachesTokens(String address) throws IOException, InterruptedException;
+
+        /** Whether the user nacos can log in with this password. */
+        boolean takesPassword(String address, String password) throws IOException;
     }
 }

@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade.procedure;
 
+import dev.catamaran.tool.upgrade.check.AdminLoginCheck;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
 import dev.catamaran.tool.upgrade.job.JobProgress;
 import dev.catamaran.tool.upgrade.job.JobSpec;
@@ -53,7 +54,19 @@ abstract class Direct extends Upgrade {
                                 .stream()
                                 .allMatch(Stores::isClosed);
         int servers = cluster.where(node -> node.runsBefore(spec.to())).size();
-        return outline(spec.from(), spec.to(), servers, spec.database(), writesTwice);
+        List<Step> steps = outline(spec.from(), spec.to(), servers, spec.database(), writesTwice);
+        if (cluster.awaitsFirstNacos3(spec.to())
+                && new AdminLoginCheck(observer, spec.accepted())
+                        .applies(
+                                cluster,
+                                spec.to(),
+                                observer.retry("the servers' security", observer::security))) {
+            // the trial needs that login already
+            steps.add(
+                    steps.indexOf(new Step(Kind.PROVE, 0, spec.from(), spec.to())),
+                    new Step(Kind.ADMIN_LOGIN, 0, spec.from(), spec.to()));
+        }
+        return steps;
     }
 
     List<Step> outline(

@@ -3,21 +3,25 @@ package dev.catamaran.tool.upgrade.procedure;
 import dev.catamaran.tool.security.Exposure;
 import dev.catamaran.tool.security.SecurityState;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
+import dev.catamaran.tool.upgrade.hold.AuthenticationHold;
+import dev.catamaran.tool.upgrade.hold.LiveSettings;
+import dev.catamaran.tool.upgrade.hold.ShortTokens;
+import dev.catamaran.tool.upgrade.hold.TokenCacheHold;
 import dev.catamaran.tool.upgrade.hold.TokenLifetimeHold;
 import dev.catamaran.tool.upgrade.job.JobProgress;
 import dev.catamaran.tool.upgrade.job.JobSpec.Database;
 import dev.catamaran.tool.upgrade.job.JobSpec.Purpose;
 import dev.catamaran.tool.upgrade.observer.Observer;
-import dev.catamaran.tool.upgrade.plan.Step;
 import dev.catamaran.tool.upgrade.plan.Step.Kind;
 import dev.catamaran.tool.upgrade.port.StepFailedException;
+import dev.catamaran.tool.upgrade.restart.Hold;
+import dev.catamaran.tool.upgrade.settings.SecuritySettings;
 import dev.catamaran.tool.upgrade.task.Task;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -34,13 +38,15 @@ final class Secure implements Procedure {
                                     Task.of(
                                             Kind.AWAIT_TOKENS,
                                             run -> new SecureSteps(run).awaitTokens()),
+                                    Task.gated(
+                                            Kind.CACHE_TOKENS,
+                                            run -> TokenCacheHold.HOLD.take(run.context())),
                                     Task.of(
                                             Kind.CHANGE_SECRETS,
-                                            run -> {
-                                                run.begin();
-                                                String pause = new SecureSteps(run).changeSecrets();
-                                                return run.pass() + pause;
-                                            }),
+                                            run -> new SecretChange(run).change()),
+                                    Task.of(
+                                            Kind.ENABLE_AUTHENTICATION,
+                                            run -> new SecretChange(run).enableAuthentication()),
                                     Task.of(
                                             Kind.VERIFY_SECURITY,
                                             run -> new SecureSteps(run).verify())))
@@ -62,93 +68,67 @@ final class Secure implements Procedure {
         Handover.refuseIfOpen(planning);
         Restart.requireHealthy(planning, "secure needs a healthy Nacos 2.x or 3.x");
         Observer observer = planning.observer();
-        SecurityState state = observer.retry("the servers' security", observer::security);
+        SecurityState found = observer.retry("the servers' security", observer::security);
+        boolean rotates = planning.accepted().contains(SecuritySettings.NEW_SECRETS);
+        SecurityState state = rotates ? found.withLeakedSecrets() : found;
         if (state.closable().isEmpty()) {
             return Optional.empty();
         }
-
-        Duration lifetime =
-                new SecureCheck(observer, planning.platform(), planning.accepted())
-                        .run(state, planning.inherited());
-        int servers = planning.file().nodes().size();
-        // the settings of containers are variables, which only a restart changes
-        int rounds =
-                planning.platform().storedVariables().isPresent()
-                        ? (changesSecrets(state) ? 2 : 1)
-                        : state.has(Exposure.ACTUATOR) ? 1 : 0;
-        if (rounds > 0) {
+        LiveSettings live = new LiveSettings(observer, planning.platform());
+        SecurePlan plan =
+                new SecurePlan(
+                        state,
+                        planning.file().nodes().size(),
+                        planning.platform().storedVariables().isPresent(),
+                        observer.retry("the servers' settings", live::cachesTokens),
+                        planning.accepted().contains(SecurePlan.PAUSE));
+        new SecureCheck(observer, planning.platform(), planning.accepted()).run(plan);
+        if (plan.restarts() > 0) {
             Restart.requireSafe(planning);
         }
-        planning.print(describe(state, rounds * servers, servers, lifetime));
-        return Optional.of(
-                JobProgress.of(
-                        planning.spec(
-                                Purpose.SECURE, state.release(), state.release(), Database.NONE),
-                        steps(state, rounds, servers)));
-    }
-
-    static boolean changesSecrets(SecurityState state) {
-        return state.has(Exposure.TOKEN_SECRET) || state.has(Exposure.SERVER_IDENTITY);
-    }
-
-    /**
-     * Nacos accepts one secret at a time, and only a published one justifies a time without any.
-     */
-    static boolean disablesAuthentication(SecurityState state) {
-        return state.has(Exposure.TOKEN_SECRET) && !state.has(Exposure.NO_AUTHENTICATION);
-    }
-
-    private static List<Step> steps(SecurityState state, int rounds, int servers) {
-        String release = state.release();
-        List<Step> steps = new ArrayList<>();
-        Consumer<Kind> add = kind -> steps.add(new Step(kind, 0, release, release));
-        add.accept(Kind.PREFLIGHT);
-        add.accept(Kind.SECURE_SETTINGS);
-        steps.addAll(
-                Step.numbered(Kind.RESTART, 1, Math.min(rounds, 1) * servers, release, release));
-        if (disablesAuthentication(state)) {
-            add.accept(Kind.AWAIT_TOKENS);
+        List<String> aims =
+                new ArrayList<>(
+                        rotates
+                                ? List.of("replace the token secret and the server identity")
+                                : List.of());
+        if (!found.closable().isEmpty()) {
+            aims.add(
+                    "close "
+                            + found.closable().stream()
+                                    .map(Exposure::title)
+                                    .collect(Collectors.joining("; ")));
         }
-        if (changesSecrets(state)) {
-            add.accept(Kind.CHANGE_SECRETS);
+        List<String> lines = new ArrayList<>(List.of("Plan: " + String.join(", and ", aims)));
+        lines.addAll(plan.describeRestarts());
+        if (plan.replacesTokens()) {
+            Duration former = TokenLifetimeHold.former(live, planning.inherited());
+            int sessions =
+                    observer.retry(
+                            "the applications",
+                            () -> observer.cluster().logins().sessions(observer.addresses()));
+            lines.addAll(
+                    plan.describeTokens(
+                            former,
+                            ShortTokens.choose(
+                                    former, sessions, plan.usesCache() || plan.hasCache())));
         }
-        steps.addAll(Step.numbered(Kind.RESTART, servers + 1, rounds * servers, release, release));
-        if (rounds > 0 && servers > 1) {
-            add.accept(Kind.REBALANCE);
-        }
-        add.accept(Kind.VERIFY_SECURITY);
-        return steps;
-    }
-
-    private static List<String> describe(
-            SecurityState state, int restarts, int servers, Duration lifetime) {
-        List<String> lines = new ArrayList<>();
-        lines.add(
-                "Plan: close "
-                        + state.closable().stream()
-                                .map(Exposure::title)
-                                .collect(Collectors.joining("; ")));
-        lines.add(
-                "  Restarts: "
-                        + (restarts == 0
-                                ? "none"
-                                : restarts
-                                        + (servers > 1
-                                                ? ", one server at a time"
-                                                : ", each with an outage of 20 s to a minute")));
-        if (disablesAuthentication(state)) {
-            lines.add(
-                    "  Wait:     %d min, until the present tokens have expired, unless you add --accept tokens-renewed. You may stop the run meanwhile, and resume it"
-                            .formatted((lifetime.toSeconds() + 59) / 60));
-            lines.add(
-                    "  Then:     authentication is disabled for about %d s, while the applications log in again"
-                            .formatted(TokenLifetimeHold.RENEWAL.toSeconds() + 5));
-        }
-        if (changesSecrets(state)) {
+        if (plan.changesSecrets()) {
             lines.add(
                     "  Callers:  console users must log in again, and scripts lose the old tokens"
                             + " and the old identity");
         }
-        return lines;
+        planning.print(lines);
+        return Optional.of(
+                JobProgress.of(
+                        planning.spec(
+                                Purpose.SECURE, state.release(), state.release(), Database.NONE),
+                        plan.steps()));
+    }
+
+    @Override
+    public List<Hold> holds(UpgradeFile file) {
+        return Stream.concat(
+                        Procedure.super.holds(file).stream(), Stream.of(AuthenticationHold.HOLD))
+                .toList();
     }
 }

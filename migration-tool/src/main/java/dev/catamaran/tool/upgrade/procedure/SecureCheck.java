@@ -6,18 +6,16 @@ import dev.catamaran.tool.release.Trait;
 import dev.catamaran.tool.security.Exposure;
 import dev.catamaran.tool.security.SecurityState;
 import dev.catamaran.tool.upgrade.callers.AccessLog;
-import dev.catamaran.tool.upgrade.hold.TokenLifetimeHold;
 import dev.catamaran.tool.upgrade.observer.Observer;
 import dev.catamaran.tool.upgrade.plan.Baseline;
 import dev.catamaran.tool.upgrade.plan.Finding;
-import dev.catamaran.tool.upgrade.plan.Held;
 import dev.catamaran.tool.upgrade.port.PlatformInspector;
 import dev.catamaran.tool.upgrade.port.StepFailedException;
+import dev.catamaran.tool.upgrade.settings.Secrets;
 import dev.catamaran.tool.upgrade.settings.SecuritySettings;
 import dev.catamaran.tool.upgrade.settings.SettingsControl;
 import dev.catamaran.tool.upgrade.settings.StoredVariables;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -30,13 +28,11 @@ record SecureCheck(Observer observer, PlatformInspector platform, Set<String> ac
 
     private static final String CALLERS = "callers-without-token";
 
-    private static final String BY_HAND = "follow \"By hand\" in docs/runbooks/change-secrets.md";
+    private static final String BY_HAND =
+            "follow \"Fixed settings\" in docs/runbooks/change-secrets.md";
 
-    /** Returns the operator's token lifetime, or zero if the job does not need it. */
-    Duration run(SecurityState state, List<Held> inherited)
-            throws IOException, StepFailedException, InterruptedException {
-        Optional<StoredVariables> stored = platform.storedVariables();
-        Duration lifetime = Duration.ZERO;
+    void run(SecurePlan plan) throws IOException, StepFailedException, InterruptedException {
+        SecurityState state = plan.state();
         List<Finding> findings = new ArrayList<>();
         if (!Trait.RELOADS_SECURITY_SETTINGS.test(state.release())) {
             findings.add(
@@ -45,43 +41,71 @@ record SecureCheck(Observer observer, PlatformInspector platform, Set<String> ac
                             "no-way",
                             "secure needs Nacos 2.3 or later, and " + state.release() + " runs",
                             "upgrade first"));
-        } else if (state.has(Exposure.TOKEN_SECRET)
-                && Trait.KEEPS_TOKEN_SECRET.test(state.release())) {
+        } else {
+            findings.addAll(fixedSettings(plan, platform.storedVariables()));
+            findings.addAll(callers(state));
+        }
+        if (plan.replacesTokens() && !observer.cluster().logins().hasLogin()) {
             findings.add(
                     new Finding(
                             "",
-                            "no-way",
-                            "Nacos %s takes a new token secret only at a start"
-                                    .formatted(state.release()),
-                            "set a new secret on every server, and restart all servers and then"
-                                    + " their applications in a maintenance window"));
-        } else {
-            findings.addAll(fixedSettings(state, stored));
-            findings.addAll(callers(state));
-        }
-        if (findings.isEmpty() && Secure.disablesAuthentication(state)) {
-            try {
-                lifetime = TokenLifetimeHold.former(observer, inherited);
-            } catch (IOException e) {
-                findings.add(
-                        Finding.of(
-                                "",
-                                "login-missing",
-                                e,
-                                "set CATAMARAN_FROM_USER and CATAMARAN_FROM_PASSWORD to an"
-                                        + " administrator's"));
-            }
+                            "login-missing",
+                            "authentication is enabled, and the driver has no credentials",
+                            "set CATAMARAN_FROM_USER and CATAMARAN_FROM_PASSWORD to an"
+                                    + " administrator's"));
+        } else if (plan.usesCache()
+                && findings.stream().allMatch(one -> one.check().equals(CALLERS))) {
+            obstacleToCache(plan)
+                    .ifPresent(
+                            why ->
+                                    findings.add(
+                                            new Finding(
+                                                    "",
+                                                    SecurePlan.PAUSE,
+                                                    why
+                                                            + ", so applications would be refused"
+                                                            + " unless authentication is disabled"
+                                                            + " for some minutes",
+                                                    "let only your applications reach the servers meanwhile, and add --accept %s. On 3.x, the admin API and the console stay protected"
+                                                            .formatted(SecurePlan.PAUSE))));
         }
         if (!findings.isEmpty()) {
             throw StepFailedException.of("the servers cannot be secured yet", findings);
         }
-        return lifetime;
     }
 
-    private List<Finding> fixedSettings(SecurityState state, Optional<StoredVariables> stored)
+    /** Why the token cache cannot admit the old tokens after the change. */
+    private Optional<String> obstacleToCache(SecurePlan plan)
             throws IOException, InterruptedException {
+        String release = plan.state().release();
+        if (plan.needsStartForSecret()) {
+            return Optional.of(
+                    "Nacos %s takes a new token secret only at a start, which empties its token cache"
+                            .formatted(release));
+        }
+        if (plan.servers() == 2) {
+            return Optional.of(
+                    "the token cache needs restarts, which cost two servers their raft majority");
+        }
+        for (String address : observer.addresses()) {
+            if (!observer.cluster()
+                    .logins()
+                    .canComputeTokens(
+                            address,
+                            Secrets.read(platform.settingsControl(), address, release).token())) {
+                return Optional.of(
+                        "the tokens of %s do not follow from the secret in its settings"
+                                .formatted(address));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private List<Finding> fixedSettings(SecurePlan plan, Optional<StoredVariables> stored)
+            throws IOException, InterruptedException {
+        SecurityState state = plan.state();
         List<Finding> findings = new ArrayList<>();
-        List<String> keys = new ArrayList<>(SecureSteps.liveKeys(state));
+        List<String> keys = new ArrayList<>(SecureSteps.liveKeys(state, plan.pauses()));
         if (stored.isPresent()) {
             try {
                 stored.get()
@@ -97,9 +121,12 @@ record SecureCheck(Observer observer, PlatformInspector platform, Set<String> ac
         } else {
             keys.addAll(SecureSteps.plainSettings(state).keySet());
             keys.add(SecuritySettings.TOKEN_LIFETIME);
+            if (plan.usesCache()) {
+                keys.add(SecuritySettings.TOKEN_CACHE);
+            }
         }
         for (String address :
-                Secure.changesSecrets(state) || stored.isEmpty()
+                plan.changesSecrets() || stored.isEmpty()
                         ? observer.addresses()
                         : List.<String>of()) {
             SettingsControl.Result result = platform.settingsControl().probeEdit(address, keys);

@@ -4,25 +4,19 @@ import dev.catamaran.tool.companion.Nacos3Settings;
 import dev.catamaran.tool.release.Trait;
 import dev.catamaran.tool.security.Exposure;
 import dev.catamaran.tool.security.SecurityState;
-import dev.catamaran.tool.upgrade.hold.AuthenticationHold;
 import dev.catamaran.tool.upgrade.hold.LiveSettings;
 import dev.catamaran.tool.upgrade.hold.TokenLifetimeHold;
-import dev.catamaran.tool.upgrade.job.Mark;
 import dev.catamaran.tool.upgrade.job.RunningJob;
 import dev.catamaran.tool.upgrade.observer.Observer;
 import dev.catamaran.tool.upgrade.plan.Step;
 import dev.catamaran.tool.upgrade.port.StepFailedException;
 import dev.catamaran.tool.upgrade.settings.SecuritySettings;
-import dev.catamaran.tool.upgrade.settings.SettingsControl;
 import dev.catamaran.tool.upgrade.settings.StoredVariables;
 import dev.catamaran.tool.upgrade.task.Run;
 import dev.catamaran.tool.upgrade.watch.Event;
 import java.io.IOException;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Base64;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,19 +24,12 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Takes the steps of {@code upgrade secure} that restart no server. Each can be repeated, and none
- * reads or saves a secret: a repeated change makes new ones.
+ * Takes the steps of {@code upgrade secure} before and after the change of the secrets. Each can be
+ * repeated.
  */
 record SecureSteps(Run run, Observer observer, RunningJob job, LiveSettings live) {
 
-    /**
-     * The word by which the operator says that all applications have restarted since the first
-     * step.
-     */
-    private static final String RENEWED = "tokens-renewed";
-
     private static final Duration REPORT_INTERVAL = Duration.ofMinutes(5);
-    private static final SecureRandom RANDOM = new SecureRandom();
 
     SecureSteps(Run run) {
         this(run, run.observer(), run.job(), new LiveSettings(run.context()));
@@ -53,6 +40,9 @@ record SecureSteps(Run run, Observer observer, RunningJob job, LiveSettings live
         Map<String, String> settings = new TreeMap<>();
         if (state.has(Exposure.USER_AGENT)) {
             settings.put(SecuritySettings.TRUSTED_AGENT, "false");
+        }
+        if (state.has(Exposure.USER_ROUTES)) {
+            settings.put(SecuritySettings.OLD_CONSOLE_ROUTES, "false");
         }
         if (state.has(Exposure.ACTUATOR)) {
             // Spring takes an empty list for its default, which is health
@@ -66,16 +56,16 @@ record SecureSteps(Run run, Observer observer, RunningJob job, LiveSettings live
     }
 
     /** The settings that must change at all servers at once. */
-    static List<String> liveKeys(SecurityState state) {
+    static List<String> liveKeys(SecurityState state, boolean pauses) {
         List<String> keys = new ArrayList<>();
         if (state.has(Exposure.TOKEN_SECRET)) {
             keys.add(SecuritySettings.TOKEN_SECRET);
         }
-        boolean pauses = state.has(Exposure.TOKEN_SECRET) && !state.has(Exposure.NO_AUTHENTICATION);
         // without authentication, only Nacos 3.x has an identity
-        if (pauses
-                || state.has(Exposure.SERVER_IDENTITY)
-                || (state.has(Exposure.TOKEN_SECRET) && Trait.NACOS_3.test(state.release()))) {
+        boolean hasIdentity =
+                !state.has(Exposure.NO_AUTHENTICATION) || Trait.NACOS_3.test(state.release());
+        if (hasIdentity
+                && (state.has(Exposure.SERVER_IDENTITY) || state.has(Exposure.TOKEN_SECRET))) {
             keys.add(SecuritySettings.IDENTITY);
         }
         if (pauses) {
@@ -84,35 +74,52 @@ record SecureSteps(Run run, Observer observer, RunningJob job, LiveSettings live
         return keys;
     }
 
-    /** The upgrade sets the log level too, but the operator may have installed these servers. */
-    private static boolean logsSecrets(SecurityState state) {
-        return Trait.NACOS_3.test(state.release());
+    /** What the job must close, as far as requests show it now. */
+    SecurityState state() throws StepFailedException, InterruptedException {
+        SecurityState found = observer.retry("the servers' security", observer::security);
+        return job.spec().accepted().contains(SecuritySettings.NEW_SECRETS)
+                ? found.withLeakedSecrets()
+                : found;
     }
 
-    private SecurityState state() throws StepFailedException, InterruptedException {
-        return observer.retry("the servers' security", observer::security);
-    }
-
-    private boolean disablesAuthentication() {
+    boolean replacesTokens() {
         return job.progress().step(Step.Kind.AWAIT_TOKENS).isPresent();
+    }
+
+    boolean usesCache() {
+        return job.progress().step(Step.Kind.CACHE_TOKENS).isPresent();
+    }
+
+    boolean pauses() {
+        return replacesTokens() && !usesCache();
     }
 
     void changeSettings() throws IOException, StepFailedException, InterruptedException {
         SecurityState state = state();
         Map<String, String> settings = plainSettings(state);
-        if (logsSecrets(state)) {
+        if (Trait.NACOS_3.test(state.release())) {
+            // the upgrade sets the log level too, but the operator may have installed these servers
             settings.put(Nacos3Settings.CORE_LOG_LEVEL, Nacos3Settings.LEVEL_WITHOUT_SECRETS);
+            if (pauses()) {
+                // these may refer to the clients' switch, and must not follow it into the pause
+                settings.putAll(
+                        live.read(observer.addresses().get(0), SecuritySettings.ADMIN_SWITCHES));
+            }
         }
         Optional<StoredVariables> stored = job.inspector().storedVariables();
         if (stored.isPresent()) {
-            stored.get().edit(variables -> SecuritySettings.makeLive(variables, liveKeys(state)));
-        } else if (disablesAuthentication()) {
+            stored.get()
+                    .edit(
+                            variables ->
+                                    SecuritySettings.makeLive(
+                                            variables, liveKeys(state, pauses())));
+        } else if (pauses()) {
             settings.put(
                     SecuritySettings.ENABLED,
                     SecuritySettings.reference(SecuritySettings.ENABLED, "true"));
         }
         live.store(settings);
-        if (disablesAuthentication()) {
+        if (replacesTokens()) {
             TokenLifetimeHold.HOLD.take(run.context());
         }
         if (stored.isEmpty()) {
@@ -126,87 +133,37 @@ record SecureSteps(Run run, Observer observer, RunningJob job, LiveSettings live
         observer.await(
                 "every server to issue short-lived tokens",
                 LiveSettings.RELOAD_LIMIT,
-                () -> {
-                    List<String> late = new ArrayList<>();
-                    for (String address : observer.addresses()) {
-                        if (observer.cluster()
-                                        .tokenLifetime(address)
-                                        .compareTo(TokenLifetimeHold.SHORT)
-                                > 0) {
-                            late.add(address + " has not taken " + SecuritySettings.TOKEN_LIFETIME);
-                        }
-                    }
-                    return late;
-                });
+                this::lateServers);
         long since = job.progress().done().get(job.progress().done().size() - 1).endedMs();
-        boolean skips = run.gate().accepts(RENEWED);
-        long end =
-                skips
-                        ? 0
-                        : since
-                                + TokenLifetimeHold.former(observer, job.progress().holds())
-                                        .toMillis();
+        boolean skips = run.gate().accepts(SecurePlan.RENEWED);
+        // a long token does no harm once no more of it is left than of a new one
+        Duration wait =
+                TokenLifetimeHold.former(live, job.progress().holds()).minus(live.tokenLifetime());
+        long end = skips ? 0 : since + wait.toMillis();
         for (long left = end - observer.nowMs(); left > 0; left = end - observer.nowMs()) {
             observer.say(
                     "%d min are left. You may stop this run, and resume it later. If every application has restarted since the last step, resume it with --accept %s"
-                            .formatted((left + 59_999) / 60_000, RENEWED));
+                            .formatted((left + 59_999) / 60_000, SecurePlan.RENEWED));
             observer.pause(Duration.ofMillis(Math.min(left, REPORT_INTERVAL.toMillis())));
         }
-        return skips ? "skipped by --accept " + RENEWED : "every earlier token has expired";
+        return skips
+                ? "skipped by --accept " + SecurePlan.RENEWED
+                : "no application has a long-lived token";
     }
 
-    /** Returns what the step's summary says about authentication. */
-    String changeSecrets() throws IOException, StepFailedException, InterruptedException {
-        boolean pauses = disablesAuthentication();
-        if (!job.has(Mark.SECRETS_CHANGED_AT)) {
-            SecurityState state = state();
-            if (logsSecrets(state)) {
-                // Nacos reads the level from its settings only at its start
-                live.everywhere(
-                        "a log level that hides its secrets, which needs an administrator's"
-                                + " credentials",
-                        (control, address) -> {
-                            job.cluster().stopLoggingSecrets(address);
-                            return SettingsControl.Result.RELOADED;
-                        });
+    private List<String> lateServers() throws IOException, InterruptedException {
+        List<String> late = new ArrayList<>();
+        for (String address : observer.addresses()) {
+            String configured =
+                    live.read(address, List.of(SecuritySettings.TOKEN_LIFETIME))
+                            .getOrDefault(SecuritySettings.TOKEN_LIFETIME, "");
+            if (!configured.matches("\\d{1,18}")
+                    || observer.cluster().tokenLifetime(address).toSeconds()
+                            > Long.parseLong(configured)) {
+                late.add(address + " has not taken " + SecuritySettings.TOKEN_LIFETIME);
             }
-            Map<String, String> secrets = new TreeMap<>();
-            // while authentication is paused, no request shows the exposures of an earlier attempt
-            if (pauses || state.has(Exposure.TOKEN_SECRET)) {
-                secrets.put(
-                        SecuritySettings.TOKEN_SECRET,
-                        Base64.getEncoder().encodeToString(random(48)));
-            }
-            secrets.put(SecuritySettings.IDENTITY, HexFormat.of().formatHex(random(32)));
-            if (pauses) {
-                AuthenticationHold.HOLD.take(run.context());
-            }
-            live.change(secrets);
-            job.markTime(Mark.SECRETS_CHANGED_AT);
-            job.share();
-            observer.say("every server has the new secrets");
         }
-        if (!pauses) {
-            live.awaitClosed(List.of(Exposure.TOKEN_SECRET, Exposure.SERVER_IDENTITY));
-            return "";
-        }
-        long left =
-                job.number(Mark.SECRETS_CHANGED_AT)
-                        + TokenLifetimeHold.RENEWAL.toMillis()
-                        - observer.nowMs();
-        if (left > 0) {
-            observer.say(
-                    "waiting %d s, while the applications fetch new tokens".formatted(left / 1000));
-            observer.pause(Duration.ofMillis(left));
-        }
-        run.releaseHolds();
-        long end =
-                Math.min(
-                        observer.nowMs(),
-                        job.number(Mark.SECRETS_CHANGED_AT) + AuthenticationHold.LEASE.toMillis());
-        long seconds = (end - job.number(Mark.OPENED_AT) + 999) / 1000;
-        live.awaitClosed(List.of(Exposure.TOKEN_SECRET, Exposure.SERVER_IDENTITY));
-        return "; authentication was disabled for at most %d s".formatted(seconds);
+        return late;
     }
 
     /** Notes in the timeline what the operator must do now. */
@@ -222,11 +179,5 @@ record SecureSteps(Run run, Observer observer, RunningJob job, LiveSettings live
                                         + " server. If a tool deploys that file, copy them there.");
         tasks.forEach(line -> run.timeline().record(Event.Kind.TO_DO, line));
         return "every server refuses the old credentials";
-    }
-
-    private static byte[] random(int bytes) {
-        byte[] random = new byte[bytes];
-        RANDOM.nextBytes(random);
-        return random;
     }
 }

@@ -46,6 +46,8 @@ record RestartFacts(
         OTHER_DATABASE,
         /** The operator accepts that servers refuse each other's tokens. */
         NEW_TOKEN_SECRET,
+        /** Clients need no token during this restart. */
+        PAUSED_AUTHENTICATION,
         /** The target of a single server was started, and so may have acknowledged writes. */
         TARGET_STARTED,
         /** The target that an undo stops has served clients, and lost nothing. */

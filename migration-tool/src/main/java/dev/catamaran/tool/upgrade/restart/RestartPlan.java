@@ -234,6 +234,7 @@ final class RestartPlan {
                         ? !facts.has(Condition.NEW_TOKEN_SECRET)
                         : facts.is(UPGRADE) && !facts.has(Condition.MEMBERS);
 
+        addIf(facts.has(Condition.PAUSED_AUTHENTICATION), AuthenticationPause.INCLUDE_SERVER);
         addIf(keepsTokens, Readiness.REQUIRE_TOKENS);
         addIf(!goesBack(), Readiness.REQUIRE_FINGERPRINT);
         addIf(facts.has(CONFIGS) && step.kind() == Step.Kind.NACOS2, ConfigRouting.ALLOW_UPSTREAM);
@@ -262,7 +263,7 @@ final class RestartPlan {
         backUp();
         addIf(facts.is(ROLLBACK), Action.command(CommandName.CHECK_NODE, Stage.STOPPED));
         add(Action.command(CommandName.BEFORE_NODE, Stage.STOPPED));
-        addIf(facts.is(ROLLBACK), SingleServerData.SAVE_CONTENT);
+        addIf(facts.is(ROLLBACK), SingleServerData.SAVE_CONTENT, KeptSecrets.SAVE);
         sampleConfigs();
         addIf(closes && !facts.is(UNDO), EphemeralSnapshot.SAVE);
         addIf(facts.is(ROLLBACK), SingleServerData.WRITE_CANARY);
@@ -280,6 +281,8 @@ final class RestartPlan {
         add(ServerProcess.startOf(facts.coming()), ServerProcess.AWAIT_ANSWER);
         follow();
         add(Readiness.AWAIT_SERVING);
+        addIf(facts.has(Condition.PAUSED_AUTHENTICATION), AuthenticationPause.INCLUDE_SERVER);
+        addIf(facts.is(ROLLBACK), KeptSecrets.RESTORE);
         verifyData(keepsTargetsWrites);
         addIf(closes, EphemeralSnapshot.RESTORE);
         add(ClientAccess.ADMIT, Outage.END);
@@ -336,7 +339,7 @@ final class RestartPlan {
         addIf(facts.is(ROLLBACK), ClusterTransfer.REQUIRE_RETURNABLE);
         addIf(facts.is(UPGRADE), AllServers.command(CommandName.BACKUP_RUNNING, Stage.SERVING));
         add(AllServers.command(CommandName.BEFORE_NODE, Stage.STOPPED));
-        addIf(facts.is(ROLLBACK), SingleServerData.SAVE_CONTENT);
+        addIf(facts.is(ROLLBACK), SingleServerData.SAVE_CONTENT, KeptSecrets.SAVE);
         sampleConfigs();
         addIf(!facts.is(UNDO), EphemeralSnapshot.SAVE);
         addIf(facts.is(ROLLBACK), SingleServerData.WRITE_CANARY);
@@ -351,6 +354,7 @@ final class RestartPlan {
         add(AllServers.START, Readiness.AWAIT_SERVING);
         addIf(facts.has(CONFIGS) && !facts.is(UNDO), AllServers.ADOPT_HISTORY);
         addIf(goesBack(), Restoration.AWAIT_RAFT_CHANGE);
+        addIf(facts.is(ROLLBACK), KeptSecrets.RESTORE);
         verifyData(keepsTargetsWrites);
         add(EphemeralSnapshot.RESTORE, AllServers.ADMIT, Outage.END);
         addIf(facts.is(ROLLBACK), SingleServerData.RELEASE_OLD_JOB);

@@ -327,7 +327,11 @@ public final class RestartStep {
                             case COMPANION -> file.companion().isPresent();
                             case MYSQL -> job.usesMysql();
                             case OTHER_DATABASE -> job.spec().database() == JobSpec.Database.OTHER;
-                            case NEW_TOKEN_SECRET -> gate.accepts(SecurityNotes.SECRET_CHANGED);
+                            case NEW_TOKEN_SECRET ->
+                                    gate.accepts(SecurityNotes.SECRET_CHANGED)
+                                            || job.progress().restartsWithNewSecret();
+                            case PAUSED_AUTHENTICATION ->
+                                    job.progress().restartsWithoutAuthentication();
                             case TARGET_STARTED -> undoesStart || job.has(Mark.TARGET_STARTED);
                             case TARGET_SERVED -> job.has(Mark.UNDO_KEEPS_WRITES);
                         });

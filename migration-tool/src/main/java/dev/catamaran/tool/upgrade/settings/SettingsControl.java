@@ -71,6 +71,15 @@ public interface SettingsControl {
         return Result.UNSUPPORTED;
     }
 
+    /**
+     * The values that a running server's file, options and variables give these keys, without those
+     * that have none. They appear in no log.
+     */
+    default Map<String, String> read(String address, List<String> keys)
+            throws IOException, InterruptedException {
+        return Map.of();
+    }
+
     /** Whether {@link #edit} would take effect for these keys. It changes nothing. */
     default Result probeEdit(String address, List<String> keys)
             throws IOException, InterruptedException {
@@ -79,7 +88,8 @@ public interface SettingsControl {
 
     /**
      * Disables authentication in the process of a server whose setting is a {@link
-     * SecuritySettings#reference}. The node enables it again after the lease; zero does so now.
+     * SecuritySettings#reference}. The node enables it again after the lease. Zero ends the lease
+     * of a server that has been seen to refuse again.
      */
     default Result pauseAuthentication(String address, Duration lease)
             throws IOException, InterruptedException {

@@ -116,9 +116,9 @@ public final class Run {
         holds.release(context, Hold.Occasion.CALM);
     }
 
-    /** Whether a server may be stopped, so that the cluster may take no write. */
+    /** Whether the cluster may take no write: a server may be stopped, or have another identity. */
     public boolean isInRestart() {
-        return job().has(Mark.NODE) || job().progress().rollback();
+        return job().has(Mark.NODE) || job().has(Mark.NEW_SECRETS) || job().progress().rollback();
     }
 
     /** Prepares for a step that may affect applications. */
@@ -126,6 +126,8 @@ public final class Run {
         // a fingerprint of servers whose authentication is paused would demand that it stays so
         if (!isInRestart()
                 && step().kind() != Step.Kind.CHANGE_SECRETS
+                && step().kind() != Step.Kind.ENABLE_AUTHENTICATION
+                && !job().progress().restartsWithoutAuthentication()
                 && job().store().read(Saved.FINGERPRINT).isEmpty()) {
             // a job that has taken over compares with the cluster as it has found it
             gate().awaitReady(step());

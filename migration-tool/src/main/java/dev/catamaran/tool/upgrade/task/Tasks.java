@@ -50,6 +50,7 @@ public final class Tasks {
                     Task.gated(Kind.SCHEMA, run -> run.job().once(CommandName.SCHEMA, first(run))),
                     Task.gated(
                             Kind.PROVE, run -> run.job().onceAtEveryNode(CommandName.PROVE_NACOS2)),
+                    Task.of(Kind.ADMIN_LOGIN, AdministratorSetUp::run),
                     Task.of(Kind.COMPARE, Tasks::compare));
 
     private static final Task.Undo RESTART_OLD_SERVER =

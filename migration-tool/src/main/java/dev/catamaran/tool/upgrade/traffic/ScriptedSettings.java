@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Changes the settings of running servers with the scripts in {@code settings}. */
@@ -115,13 +116,26 @@ public abstract class ScriptedSettings implements SettingsControl {
     @Override
     public Result pauseAuthentication(String address, Duration lease)
             throws IOException, InterruptedException {
-        return call(
-                address,
-                "change_live",
-                PAUSE_KEY,
-                Boolean.toString(lease.isZero()),
-                Long.toString(lease.toSeconds()),
-                "true");
+        return call(address, "pause_authentication", PAUSE_KEY, Long.toString(lease.toSeconds()));
+    }
+
+    @Override
+    public Map<String, String> read(String address, List<String> keys)
+            throws IOException, InterruptedException {
+        String output =
+                run(address, Stream.concat(Stream.of("read_settings"), keys.stream()).toList(), "");
+        if (resultOf(output) != Result.POSSIBLE) {
+            throw new IOException(address + ": " + resultOf(output).reason);
+        }
+        // a properties file may escape the padding of a secret
+        return output.lines()
+                .map(line -> line.split("=", 2))
+                .filter(
+                        entry ->
+                                keys.contains(entry[0]) && entry.length == 2 && !entry[1].isBlank())
+                .collect(
+                        Collectors.toMap(
+                                entry -> entry[0], entry -> entry[1].replace("\\", "").strip()));
     }
 
     @Override

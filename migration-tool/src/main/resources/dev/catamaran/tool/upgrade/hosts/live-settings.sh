@@ -11,7 +11,8 @@ beside_server() {
     done
     [ -n "$pid" ] || folder=$home
     as_user bash -euc "$(declare -f processes_named remove_temporary_line reload_with change_live find_temporary \
-        setting_of request_reload reload_after_announcements switch_reloader block_old_releases probe_edit edit_settings)"'
+        setting_of request_reload reload_after_announcements switch_reloader block_old_releases probe_edit edit_settings \
+        read_settings pause_authentication)"'
         cd "$0"; "$@"' "$folder" "$1" "${pid:-0}" "${@:2}"
 }
 

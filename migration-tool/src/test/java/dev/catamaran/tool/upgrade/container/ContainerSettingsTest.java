@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -251,8 +252,37 @@ class ContainerSettingsTest {
 
     private Map<String, String> variablesOfNacos3(Path workspace) throws Exception {
         Path saved = workspace.resolve("settings.json");
-        AuthSecretSeed.create(saved);
+        AuthSecretSeed.create(saved, Set.of("open-admin-api"));
         return container.read().forRelease("3.0.3", AuthSecretSeed.read(saved), List.of()).nacos2();
+    }
+
+    @Test
+    void withoutAuthenticationNacos3GetsAProtectedAdminApiAndNoPublishedSecret() throws Exception {
+        container.options.addAll(
+                List.of(
+                        "-Dnacos.core.auth.enabled=false",
+                        "-Dnacos.core.auth.default.token.secret.key="
+                                + "SecretKey0123456789".repeat(4),
+                        "-Dnacos.core.auth.server.identity.key=serverIdentity",
+                        "-Dnacos.core.auth.server.identity.value=security"));
+        Function<Set<String>, Optional<String>> seed =
+                accepted -> Optional.of(AuthSecretSeed.withChoice("0a", accepted));
+        Map<String, String> stock =
+                container.read().forRelease("3.2.4", seed.apply(Set.of()), List.of()).nacos2();
+        assertThat(stock.get("SPRING_APPLICATION_JSON"))
+                .contains(
+                        "auth.admin.enabled\":\"true",
+                        "auth.console.enabled\":\"true",
+                        "compatibility.console.enabled\":\"${nacos.core.auth.enabled}");
+        assertThat(stock.get("PRIVATE_NACOS_AUTH_TOKEN")).doesNotContain("SecretKey");
+        assertThat(stock.get("PRIVATE_NACOS_AUTH_IDENTITY_VALUE")).hasSize(64);
+        assertThat(
+                        container
+                                .read()
+                                .forRelease(
+                                        "3.2.4", seed.apply(Set.of("open-admin-api")), List.of())
+                                .nacos2())
+                .containsEntry("PRIVATE_NACOS_AUTH_IDENTITY_VALUE", "security");
     }
 
     @Test

@@ -430,11 +430,10 @@ script-refuses=1
     }
 
     @Test
-    void aNacos3ThatIsMoreOpenThanStockNeedsConsent() {
+    void aNacos3ThatIsMoreOpenThanStockIsNoted() {
         Map<String, NodeSettings> open = Map.of("a", settings(false, ""));
-        assertThat(NodeSettings.judge(open, true, true, Set.of()).findings())
-                .extracting(Finding::check)
-                .containsExactly("open-admin-api");
+        assertThat(NodeSettings.judge(open, true, true, Set.of()).notes())
+                .noneMatch(note -> note.startsWith("Security: "));
         CheckResult accepted = NodeSettings.judge(open, true, true, Set.of("open-admin-api"));
         assertThat(accepted.findings()).isEmpty();
         assertThat(accepted.notes()).anyMatch(note -> note.startsWith("Security: "));

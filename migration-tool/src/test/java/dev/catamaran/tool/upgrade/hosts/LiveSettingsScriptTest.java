@@ -114,6 +114,23 @@ class LiveSettingsScriptTest {
     }
 
     @Test
+    void theTimerEnablesAuthenticationForAServerThatReadsItsFileLate() throws Exception {
+        assertThat(run("beside-server pause_authentication a.b-c 2")).isEqualTo("RELOADED");
+        assertThat(home.resolve("logs/nacos.log")).content().contains("a.b-c=false");
+        reloader.destroyForcibly().waitFor();
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(
+                        () ->
+                                assertThat(Files.readString(file, ISO_8859_1))
+                                        .endsWith("\na.b-c=true\n"));
+        run("beside-server pause_authentication a.b-c 60");
+        assertThat(Files.readString(file, ISO_8859_1)).doesNotContain("a.b-c=true", "a.b-c=false");
+        assertThat(run("beside-server find_temporary a.b-c")).isEqualTo("RELOADED");
+        run("beside-server pause_authentication a.b-c 0");
+        assertThat(run("beside-server find_temporary a.b-c")).isEqualTo("POSSIBLE");
+    }
+
+    @Test
     void aReloadIsConfirmedWithoutALogLineButNotWithoutAReader() throws Exception {
         reloader.destroyForcibly().waitFor();
         assertThat(run("beside-server change_live a.b-c 3 0 3")).isEqualTo("UNCONFIRMED");

@@ -16,7 +16,7 @@ class TrialClientTest {
     }
 
     private static List<String> replayed(String... accepted) {
-        TrialClient client = new TrialClient(Credentials.NONE, Set.of(accepted));
+        TrialClient client = new TrialClient(() -> Credentials.NONE, Set.of(accepted));
         client.select(
                 List.of(
                         read("/v1/console/namespaces"),
@@ -39,8 +39,8 @@ class TrialClientTest {
 
     @Test
     void theReplayCanBeWaived() {
-        assertThat(new TrialClient(Credentials.NONE, Set.of()).needsSample()).isTrue();
-        assertThat(new TrialClient(Credentials.NONE, Set.of("answers-differ")).needsSample())
+        assertThat(new TrialClient(() -> Credentials.NONE, Set.of()).needsSample()).isTrue();
+        assertThat(new TrialClient(() -> Credentials.NONE, Set.of("answers-differ")).needsSample())
                 .isFalse();
     }
 }

@@ -64,6 +64,23 @@ public final class PublicRoutes {
         return path.matches("/v1/(cs/configs|auth/users/login)");
     }
 
+    public static boolean isLogin(String path) {
+        return path.matches("/v[13]/auth/(users?/)?login");
+    }
+
+    /** Whether Nacos 3.x and the legacy adapter count a route of v1 or v2 as one for operators. */
+    public static boolean isOldAdminRoute(String route) {
+        return route.matches("\\S+ /v[12]/.*")
+                && !route.matches(
+                        "\\S+ /v1/(cs/configs(/listener)?|ns/(instance/(list|beat)|service/list|operator/metrics)|auth/(users/)?login)")
+                && !isRegistration(route);
+    }
+
+    /** Whether the route registers or deregisters an instance. */
+    public static boolean isRegistration(String route) {
+        return route.matches("(POST|DELETE) /v1/ns/instance");
+    }
+
     public static boolean isNaming(String path) {
         return path.matches("/v[12]/ns/.*");
     }
