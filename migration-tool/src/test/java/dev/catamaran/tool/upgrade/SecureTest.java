@@ -54,7 +54,7 @@ class SecureTest {
                     .isEmpty();
             assertThat(cluster.security.value(machine.address, TOKEN_LIFETIME))
                     .as(when)
-                    .isEqualTo(Long.toString(SimulatedSecurity.LIFETIME.toSeconds()));
+                    .isEqualTo(cluster.security.installedLifetime);
             assertThat(cluster.security.value(machine.address, TOKEN_CACHE))
                     .as(when)
                     .isIn("", "false");

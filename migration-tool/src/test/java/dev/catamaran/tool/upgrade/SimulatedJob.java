@@ -2,8 +2,12 @@ package dev.catamaran.tool.upgrade;
 
 import dev.catamaran.tool.upgrade.driver.Driver;
 import dev.catamaran.tool.upgrade.plan.Stores;
+import dev.catamaran.tool.upgrade.settings.SecuritySettings;
+import java.util.HashMap;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** One job of each procedure and of each rollback, on a simulated cluster that drops no call. */
 enum SimulatedJob {
@@ -18,7 +22,8 @@ enum SimulatedJob {
     OFFLINE_ROLLBACK(3, "1.4.3", "1.4.3"),
     RESTART(3, "2.5.1", "2.5.1"),
     SECURE(3, "2.5.1", "2.5.1"),
-    SECURE_CONTAINERS(3, "2.5.1", "2.5.1");
+    SECURE_CONTAINERS(3, "2.5.1", "2.5.1"),
+    SECURE_WITH_CACHE(3, "2.5.1", "2.5.1");
 
     private final int servers;
     private final String first;
@@ -59,8 +64,13 @@ enum SimulatedJob {
             }
             case SECURE, SECURE_CONTAINERS -> {
                 run.cluster.security.inContainers = this == SECURE_CONTAINERS;
-                run.cluster.security.install(SecureTest.STOCK);
+                // as the jobs of release 0.6.0 were
+                run.accepted = Set.of("authentication-pause");
+                Map<String, String> settings = new HashMap<>(SecureTest.STOCK);
+                settings.put(SecuritySettings.TOKEN_LIFETIME, "600");
+                run.cluster.security.install(settings);
             }
+            case SECURE_WITH_CACHE -> run.cluster.security.install(SecureTest.STOCK);
             case STAGED_ROLLBACK -> run.until = Optional.of("jraft");
             case ROLLING_ROLLBACK -> run.until = Optional.of("roll-2");
             default -> {}
@@ -76,7 +86,7 @@ enum SimulatedJob {
     Driver.Result run(Simulation run) {
         return switch (this) {
             case RESTART -> run.restart();
-            case SECURE, SECURE_CONTAINERS -> run.secure();
+            case SECURE, SECURE_CONTAINERS, SECURE_WITH_CACHE -> run.secure();
             default -> rollsBack() ? run.rollback() : run.upgrade();
         };
     }

@@ -78,7 +78,7 @@ final class SimulatedSecurity implements StoredVariables, LoginClient {
     String pendingPassword = "";
     String savedPassword = "";
     int sessions = 12;
-    int logins;
+    String installedLifetime = "";
 
     /** The server whose host takes no edit. */
     String unreachable = "";
@@ -111,6 +111,7 @@ final class SimulatedSecurity implements StoredVariables, LoginClient {
                                 ACTUATOR,
                                 "health"));
         settings.putAll(unsafe);
+        installedLifetime = settings.get(TOKEN_LIFETIME);
         if (inContainers) {
             stored.put(JSON, JsonMapper.shared().writeValueAsString(settings));
         }
@@ -122,7 +123,7 @@ final class SimulatedSecurity implements StoredVariables, LoginClient {
         lookedAtMs = cluster.nowMs();
         for (int n = 0; n < 12; n++) {
             Application application = new Application();
-            logIn(application, lookedAtMs - n * 110_000L);
+            logIn(application, lookedAtMs - n * 75 * Long.parseLong(installedLifetime));
             applications.add(application);
         }
     }
@@ -230,7 +231,7 @@ final class SimulatedSecurity implements StoredVariables, LoginClient {
         Server server =
                 servers.get(cluster.machines.get(applications.size() % servers.size()).address);
         long lifetimeMs = Long.parseLong(value(server, TOKEN_LIFETIME, atMs)) * 1000;
-        logins++;
+
         application.secret = secret(server, atMs);
         application.renewAtMs = atMs + lifetimeMs * 14 / 15;
         application.expiresAtMs = atMs + lifetimeMs;

@@ -295,7 +295,9 @@ final class HostsSetup extends ClusterRun {
                     .as("the records of Nacos 1.4")
                     .contains("127.22.0.1", "127.22.0.5", "\"team\":\"b\"");
         }
-        if (row.last().startsWith("3.")) {
+        // a small single server stays rolled back
+        if (row.last().startsWith("3.")
+                && !(row.has("small") && row.direction().equals("rollback"))) {
             awaitConsoles();
             if (row.has("hardened")) {
                 rebootNacos3();

@@ -66,6 +66,18 @@ final class ReleaseServers {
         return nacos;
     }
 
+    /** A server with authentication and no user. */
+    static ServerCluster startWithLogins(String release) throws IOException {
+        List<String> addresses = Addresses.free(2);
+        ServerCluster nacos =
+                ClusterPlan.of(new Logins().requiredBy(server(release, addresses.get(1))), 1)
+                        .standalone()
+                        .at(addresses.subList(0, 1))
+                        .prepare();
+        start(nacos, release);
+        return nacos;
+    }
+
     /** A member without authentication that relays configs to the server at this address. */
     static ServerCluster startOpenMember(String upstream) throws IOException {
         CatamaranServer kind =

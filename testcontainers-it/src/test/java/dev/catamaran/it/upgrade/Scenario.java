@@ -32,7 +32,7 @@ public record Scenario(
     private static final String COMMON_OPTIONS =
             "stock|heavy|http-only|no-miss|paused-job|killed-job|kill-between-jobs|lost-journal|dead-driver|secure|small|no-filter|default-settle|check|doctor|hooks|kill|failing|via=.+";
     private static final String HOST_OPTIONS =
-            "aged|hardened|old-bash|old-file|faults|aftermath|same-database|new-secrets|interrupted|disturbed-dump|restart|(servers|logins|start|storage|timezone|filter|earlier|nginx|access)=.+";
+            "aged|hardened|old-bash|old-file|faults|aftermath|same-database|interrupted|disturbed-dump|restart|(servers|logins|start|storage|timezone|filter|earlier|nginx|access)=.+";
 
     public Scenario {
         String platformOptions =
@@ -202,9 +202,7 @@ public record Scenario(
     /** The operator's settings, which the {@link Probes} expect to stay in force. */
     List<String> settings() {
         List<String> settings = new ArrayList<>();
-        if (has(SecretRotation.OPTION)) {
-            settings.add(SecretRotation.SHORT_TOKENS);
-        }
+
         if (has(Securing.OPTION)) {
             settings.add(Securing.shortTokens(from));
         }

@@ -46,9 +46,7 @@ class ScenarioIT {
         run.play(
                 () -> {
                     prepare(run, row, checkout);
-                    if (row.has(SecretRotation.OPTION)) {
-                        new SecretRotation((HostsSetup) run).play();
-                    } else if (row.has(InterruptedRoll.OPTION)) {
+                    if (row.has(InterruptedRoll.OPTION)) {
                         new InterruptedRoll((HostsSetup) run).play();
                     } else if (row.has(DisturbedDump.OPTION)) {
                         new DisturbedDump((HostsSetup) run).play();

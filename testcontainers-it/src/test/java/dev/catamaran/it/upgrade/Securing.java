@@ -189,7 +189,11 @@ final class Securing {
 
     private void findOldCredentials() throws IOException {
         List<String> candidates =
-                new ArrayList<>(List.of("User-Agent: Nacos-Server", "serverIdentity: security"));
+                new ArrayList<>(
+                        List.of(
+                                "User-Agent: Nacos-Server",
+                                "serverIdentity: security",
+                                "serverIdentity: serverIdentity"));
         for (byte[] key :
                 List.of(
                         Base64.getDecoder().decode(STOCK_SECRET.substring(0, 68)),

@@ -2,7 +2,6 @@ package dev.catamaran.tool.upgrade.live;
 
 import dev.catamaran.tool.live.Credentials;
 import dev.catamaran.tool.live.RefusedException;
-import dev.catamaran.tool.live.nacos.Accounts;
 import dev.catamaran.tool.live.nacos.ClusterApi;
 import dev.catamaran.tool.live.nacos.ContentLists;
 import dev.catamaran.tool.live.nacos.LiveServer;
@@ -10,6 +9,7 @@ import dev.catamaran.tool.live.nacos.ServedConfig;
 import dev.catamaran.tool.live.nacos.ServerCall;
 import dev.catamaran.tool.live.nacos.ServerKind;
 import dev.catamaran.tool.live.nacos.ServerReply;
+import dev.catamaran.tool.live.nacos.account.Accounts;
 import dev.catamaran.tool.model.config.ConfigKey;
 import dev.catamaran.tool.model.config.ContentKey;
 import dev.catamaran.tool.security.TokenSigner;

@@ -2,7 +2,6 @@ package dev.catamaran.tool.upgrade.restart;
 
 import dev.catamaran.tool.release.Trait;
 import dev.catamaran.tool.security.Exposure;
-import dev.catamaran.tool.security.SecurityState;
 import dev.catamaran.tool.upgrade.job.RunningJob;
 import dev.catamaran.tool.upgrade.job.Saved;
 import dev.catamaran.tool.upgrade.observer.Observer;
@@ -73,31 +72,35 @@ final class KeptSecrets {
         if (current.token().isEmpty()) {
             return;
         }
-        SecurityState state = observer.retry("the servers' security", observer::security);
-        // without authentication, only Nacos 3.x checks any secret
-        if (!state.has(Exposure.NO_AUTHENTICATION) || Trait.NACOS_3.test(state.release())) {
-            boolean edited = false;
-            for (String node : observer.addresses()) {
-                Map<String, String> changes =
-                        current.changesTo(read(restart, node), state.release());
-                if (!changes.isEmpty()) {
-                    observer.say("giving %s the current secrets".formatted(node));
-                    job.inspector().settingsControl().edit(node, changes);
-                    edited = true;
-                }
-            }
-            for (String node : observer.addresses()) {
-                confirm(restart, node, current, edited);
-            }
-            if (edited && job.inspector().storedVariables().isPresent()) {
-                restart.recordDifferences(
-                        List.of(
-                                "the current secrets are only in conf/application.properties of the"
-                                        + " container. Put them into your own definition, or a new"
-                                        + " container has the earlier ones again"));
+        String release = restart.cluster().node(restart.node()).version();
+        boolean edited = false;
+        for (String node : observer.addresses()) {
+            Map<String, String> changes = current.changesTo(read(restart, node), release);
+            if (!changes.isEmpty() && checksSecrets(observer, node, release)) {
+                observer.say("giving %s the current secrets".formatted(node));
+                job.inspector().settingsControl().edit(node, changes);
+                edited = true;
             }
         }
+        for (String node : observer.addresses()) {
+            confirm(restart, node, current, edited);
+        }
+        if (edited && job.inspector().storedVariables().isPresent()) {
+            restart.recordDifferences(
+                    List.of(
+                            "the current secrets are only in conf/application.properties of the"
+                                    + " container. Put them into your own definition, or a new"
+                                    + " container has the earlier ones again"));
+        }
         job.store().save(Saved.SECRETS, Secrets.NONE);
+    }
+
+    /** Without authentication, only Nacos 3.x checks any. */
+    private static boolean checksSecrets(Observer observer, String node, String release)
+            throws StepFailedException, InterruptedException {
+        return Trait.NACOS_3.test(release)
+                || !observer.retry("the server's security", () -> observer.cluster().security(node))
+                        .has(Exposure.NO_AUTHENTICATION);
     }
 
     /** Older releases read the token secret only at their start. */

@@ -1,6 +1,8 @@
-package dev.catamaran.tool.live.nacos;
+package dev.catamaran.tool.live.nacos.account;
 
 import dev.catamaran.tool.live.Credentials;
+import dev.catamaran.tool.live.nacos.ServerCall;
+import dev.catamaran.tool.live.nacos.ServerKind;
 
 /** The requests that concern a server's users. */
 public final class Accounts {
@@ -36,9 +38,10 @@ public final class Accounts {
 
     /** On 3.x, this route follows the clients' switch and not that of the admin API. */
     public static ServerCall oldUserList() {
-        return ServerCall.get(USERS)
+        return ServerCall.of("GET", USERS)
                 .with("search", "accurate")
                 .with("username", "CATAMARAN_UPGRADE")
-                .page(1, 1);
+                .with("pageNo", "1")
+                .with("pageSize", "1");
     }
 }
