@@ -81,7 +81,9 @@ public final class SettingEffects {
         }
         Duration first = server.tokenLifetime();
         TimeUnit.MILLISECONDS.sleep(1_000);
-        return first.equals(server.tokenLifetime()) ? first.toSeconds() + " s" : "";
+        return !first.isZero() && first.equals(server.tokenLifetime())
+                ? first.toSeconds() + " s"
+                : "";
     }
 
     /** The effects that both servers tell and that differ, each in a sentence. */

@@ -9,7 +9,9 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
@@ -71,9 +73,9 @@ public record ClientLogins(boolean hasLogs, Set<String> loggedIn, Set<String> ov
         return new ClientLogins(!logs.isEmpty(), loggedIn, overHttp);
     }
 
-    /** Takes the addresses of the gRPC connections. */
-    Finding finding(Set<String> connected) {
-        Set<String> others = new TreeSet<>(connected);
+    /** Takes the addresses of the gRPC connections, unless they cannot be read. */
+    Finding finding(Optional<Set<String>> connected) {
+        Set<String> others = new TreeSet<>(connected.orElse(Set.of()));
         others.addAll(overHttp);
         others.removeAll(loggedIn);
         String unseen =
@@ -103,23 +105,34 @@ public record ClientLogins(boolean hasLogs, Set<String> loggedIn, Set<String> ov
                                 others.stream().map(address -> address + ": no login seen"),
                                 loggedIn.stream().map(address -> address + ": has logged in"))
                         .toList();
+        List<String> remedy = new ArrayList<>();
+        if (connected.isEmpty()) {
+            remedy.add(
+                    "pass an administrator's credentials, since a server has not listed its gRPC"
+                            + " clients");
+        }
+        if (!others.isEmpty()) {
+            remedy.add(
+                    "set username and password in the applications without a login, and run doctor"
+                            + " again");
+        }
+        remedy.add(last);
         return new Finding(
                 "client-logins",
                 Severity.NOTE,
                 0,
                 "",
                 "now",
-                "clients need no login; addresses that logged in: %d; addresses that did not: %d"
-                        .formatted(loggedIn.size(), others.size()),
+                "clients need no login; addresses that logged in: %d; addresses that did not: %s"
+                        .formatted(
+                                loggedIn.size(),
+                                connected.isPresent()
+                                        ? Integer.toString(others.size())
+                                        : "unknown"),
                 "an SDK logs in once in each token lifetime, at one server, so the logs must cover"
                         + " that time at all servers. "
                         + unseen,
                 evidence,
-                others.isEmpty()
-                        ? List.of(last)
-                        : List.of(
-                                "set username and password in the applications without a login, and"
-                                        + " run doctor again",
-                                last));
+                remedy);
     }
 }

@@ -138,7 +138,7 @@ public final class Explain {
             ClusterAccess access,
             ClientLogins logins)
             throws IOException {
-        Set<String> connected = new HashSet<>();
+        Optional<Set<String>> connected;
         List<LiveNode> live = read(addresses, access);
         Set<String> admitting = new HashSet<>();
         String scheme = addresses.isEmpty() ? "http" : addresses.get(0).getScheme();
@@ -185,7 +185,7 @@ public final class Explain {
             more.addAll(OwnRules.identities(reader.told(ours, "identity")));
             more.addAll(VitalRules.lost(reader.repeated(ours, BETWEEN_COUNTS)));
             more.addAll(InventoryRules.findings(live, reader.clients(real, ours)));
-            connected.addAll(reader.clientAddresses(real));
+            connected = reader.clientAddresses(real);
         }
         more.addAll(VitalRules.findings(vitals));
         more.removeIf(

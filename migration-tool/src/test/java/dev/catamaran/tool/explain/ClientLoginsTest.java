@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,12 +33,19 @@ class ClientLoginsTest {
                         savedOnWindows ? "\ufeff" + LOG.replace("\n", "\r\n") : LOG);
         assertThat(
                         ClientLogins.read(List.of(log))
-                                .finding(Set.of("127.0.0.5", "127.0.0.6"))
+                                .finding(Optional.of(Set.of("127.0.0.5", "127.0.0.6")))
                                 .evidence())
                 .containsExactly(
                         "127.0.0.6: no login seen",
                         "127.0.0.7: no login seen",
                         "127.0.0.5: has logged in");
+    }
+
+    @Test
+    void connectionsThatCannotBeReadDoNotCountAsNone() throws Exception {
+        Path log = Files.writeString(folder.resolve("log"), LOG);
+        assertThat(ClientLogins.read(List.of(log)).finding(Optional.empty()).what())
+                .endsWith("did not: unknown");
     }
 
     @Test
@@ -49,7 +57,7 @@ class ClientLoginsTest {
 
     @Test
     void withoutLogsNoClientCountsAsLackingCredentials() {
-        assertThat(ClientLogins.WITHOUT_LOGS.finding(Set.of("127.0.0.5")).evidence())
+        assertThat(ClientLogins.WITHOUT_LOGS.finding(Optional.of(Set.of("127.0.0.5"))).evidence())
                 .containsExactly("127.0.0.5: connected");
     }
 }

@@ -8,6 +8,7 @@ import java.net.URI;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -23,18 +24,18 @@ final class ClientInventory {
 
     private ClientInventory() {}
 
-    static Set<String> addresses(HttpLook http, Map<URI, ServerKind> servers) {
+    static Optional<Set<String>> addresses(HttpLook http, Map<URI, ServerKind> servers) {
         Set<String> addresses = new TreeSet<>();
         for (URI server : servers.keySet()) {
             try {
                 new ServerApi(http.at(server), servers.get(server))
                         .connections()
                         .forEach(one -> addresses.add(one.ip()));
-            } catch (IOException silent) {
-                // who does not answer is named elsewhere
+            } catch (IOException refused) {
+                return Optional.empty();
             }
         }
-        return addresses;
+        return Optional.of(addresses);
     }
 
     /** Connections of all these servers, by client and version. */

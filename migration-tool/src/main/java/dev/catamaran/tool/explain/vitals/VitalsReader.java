@@ -239,8 +239,8 @@ public final class VitalsReader implements AutoCloseable {
         return ClientInventory.of(http, servers, members);
     }
 
-    /** The addresses from which gRPC clients are connected, as far as these servers tell. */
-    public Set<String> clientAddresses(Map<URI, ServerKind> servers) {
+    /** The addresses from which gRPC clients are connected; empty unless every server tells. */
+    public Optional<Set<String>> clientAddresses(Map<URI, ServerKind> servers) {
         return ClientInventory.addresses(http, servers);
     }
 

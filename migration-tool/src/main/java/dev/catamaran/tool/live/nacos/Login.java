@@ -4,6 +4,7 @@ import dev.catamaran.tool.live.Credentials;
 import dev.catamaran.tool.live.RefusedException;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import tools.jackson.databind.JsonNode;
@@ -19,6 +20,9 @@ final class Login {
     private static final double LIFE_USED = 0.8;
 
     private static final long DEFAULT_TTL_SECONDS = 18_000;
+
+    /** What other releases issue while authentication is disabled. */
+    private static final String NO_TOKEN = "AUTH_DISABLED";
 
     interface Sender {
         ServerReply send(ServerCall call, String token) throws IOException;
@@ -46,7 +50,7 @@ final class Login {
         return token;
     }
 
-    /** Logs in anew, and returns how long that token lasts. */
+    /** Logs in anew, and returns how long that token lasts; zero if the server does not tell. */
     synchronized long lifetimeSeconds() throws IOException {
         logIn();
         return lifetimeSeconds;
@@ -102,10 +106,14 @@ final class Login {
             String fresh =
                     json.path("accessToken")
                             .asString(json.path("data").path("accessToken").asString(""));
-            if (reply.isOk() && !fresh.isEmpty()) {
-                token = fresh;
+            // without authentication, Nacos 2.2.2 to 2.2.4 accept the password, and then fail on
+            // their empty token
+            boolean lacksToken =
+                    reply.header("Authorization").map(String::strip).equals(Optional.of("Bearer"));
+            if (lacksToken || (reply.isOk() && !fresh.isEmpty())) {
+                token = lacksToken ? NO_TOKEN : fresh;
                 long ttl = json.path("tokenTtl").asLong(DEFAULT_TTL_SECONDS);
-                lifetimeSeconds = ttl;
+                lifetimeSeconds = lacksToken ? 0 : ttl;
                 renewAtNanos =
                         System.nanoTime() + (long) (TimeUnit.SECONDS.toNanos(ttl) * LIFE_USED);
                 return;
