@@ -67,7 +67,7 @@ final class Workload {
     static final String GRPC = "add gRPC applications";
     static final String UPDATE_SDKS = "update the SDKs of 1.x";
     static final String EDIT = "edit instances and services";
-
+    static final String LOG_IN = "renew the admin's token";
     static final String RESET_WEIGHT = "reset an edited weight";
     static final String END_WRITES = "end the writes";
     static final String BEGIN_HEAVY = "begin the heavy period";
@@ -335,7 +335,8 @@ final class Workload {
                 startGrpc(background);
             } else if (request.equals(UPDATE_SDKS)) {
                 updateSdks();
-
+            } else if (request.equals(LOG_IN)) {
+                logIn();
             } else if (request.equals(EDIT)) {
                 edit();
             } else if (request.equals(RESET_WEIGHT)) {
