@@ -24,7 +24,7 @@ final class HostsSetup extends ClusterRun {
     /** The check trusts only an access log that shows several days, as that of a cluster in use. */
     private static final String AGE_ACCESS_LOG =
             """
-            log=$(ls -l /proc/[0-9]*/fd 2>/dev/null | grep -o '/[^ ]*/access_log[^/]*$')
+            log=$(ls -l /proc/[0-9]*/fd 2>/dev/null | grep -o '/[^ ]*/access_log[^/]*$' | head -n 1)
             old=${log%/*}/access_log.$(date -d '4 days ago' +%F).log
             time=$(LC_ALL=C date -d '4 days ago' '+%d/%b/%Y:%T %z')
             echo "127.0.0.1 - - [$time] \\"GET /nacos/ HTTP/1.1\\" 200 1 1 Mozilla/5.0 -" >"$old"
