@@ -317,7 +317,7 @@ class SecureTest {
         // most points belong to restarts, whose own tests try them all
         int stride =
                 (pauses && release.equals("2.5.1") ? 1 : 3)
-                        * (Boolean.getBoolean("catamaran.full") ? 1 : 5);
+                        * (Boolean.getBoolean("catamaran.full") ? 1 : 7);
         for (int point = 0; ; point += stride) {
             Simulation first = install(SwapTest.cluster(1, release, release), inContainers, STOCK);
             first.accepted = pauses ? Set.of("authentication-pause") : Set.of();
