@@ -117,7 +117,7 @@ class SettingsReportTest {
         "2.0.3, nacos.core.auth.enable.userAgentAuthWhite=true, user agent",
         "1.4.1, management.endpoints.web.exposure.include=env, actuator routes (env)",
         "2.2.1, nacos.core.auth.enabled=false, loses its login page",
-        "2.2.3, nacos.core.auth.enabled=false, authentication is disabled"
+        "2.2.3, nacos.core.auth.enabled=false, authentication of clients is disabled"
     })
     void whatStaysOpenIsNamedWithoutItsSecret(String version, String line, String note)
             throws Exception {

@@ -123,7 +123,7 @@ final class SimulatedSecurity implements StoredVariables, LoginClient {
         lookedAtMs = cluster.nowMs();
         for (int n = 0; n < 12; n++) {
             Application application = new Application();
-            logIn(application, lookedAtMs - n * 75 * Long.parseLong(installedLifetime));
+            logIn(application, lookedAtMs - n * 75L * Long.parseLong(installedLifetime));
             applications.add(application);
         }
     }

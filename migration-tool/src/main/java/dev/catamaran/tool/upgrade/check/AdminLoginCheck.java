@@ -2,7 +2,7 @@ package dev.catamaran.tool.upgrade.check;
 
 import dev.catamaran.tool.companion.Nacos3Settings;
 import dev.catamaran.tool.companion.SecurityNotes;
-import dev.catamaran.tool.live.nacos.account.Accounts;
+import dev.catamaran.tool.live.nacos.Login.Accounts;
 import dev.catamaran.tool.release.Trait;
 import dev.catamaran.tool.security.Exposure;
 import dev.catamaran.tool.security.SecurityState;

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.catamaran.tool.companion.AuthSecretSeed;
 import dev.catamaran.tool.companion.PrivateFile;
 import dev.catamaran.tool.live.Credentials;
-import dev.catamaran.tool.live.nacos.account.Accounts;
+import dev.catamaran.tool.live.nacos.Login.Accounts;
 import dev.catamaran.tool.upgrade.process.GitIgnore;
 import dev.catamaran.tool.upgrade.settings.SecuritySettings;
 import java.io.IOException;

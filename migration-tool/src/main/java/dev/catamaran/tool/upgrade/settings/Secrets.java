@@ -35,7 +35,7 @@ public record Secrets(String token, String identityKey, String identity) {
 
     /** Tells the identity from another, without revealing it. */
     public String identityDigest() {
-        return DerivedIdentity.hmac("catamaran digest".getBytes(UTF_8), identity);
+        return DerivedIdentity.hmac("identity digest".getBytes(UTF_8), identity);
     }
 
     /**

@@ -1,6 +1,6 @@
 package dev.catamaran.tool.upgrade.task;
 
-import dev.catamaran.tool.live.nacos.account.Accounts;
+import dev.catamaran.tool.live.nacos.Login.Accounts;
 import dev.catamaran.tool.security.Exposure;
 import dev.catamaran.tool.upgrade.impact.AdminLoginImpact;
 import dev.catamaran.tool.upgrade.observer.Observer;
