@@ -19,7 +19,7 @@ public record ShortTokens(Duration lifetime, int sessions) {
     /** With its cache on, Nacos hands out a token until a tenth of its life is left. */
     private static final Duration LEAST_WITH_CACHE = LEAST.multipliedBy(10);
 
-    /** Each login checks a BCrypt hash, so this many take about a third of a core. */
+    /** Each login checks a BCrypt hash, so this many take up to one core. */
     private static final int LOGINS_PER_SECOND = 5;
 
     /** SDKs log in again after this share of the lifetime. */

@@ -117,7 +117,7 @@ record SecurePlan(
                 String.format(
                         Locale.ROOT,
                         "  Logins:   about %.1f a second instead of %.1f, while the applications'"
-                                + " %d tokens last %d s. Each login costs a server about 0.1 s of"
+                                + " %d tokens last %d s. Each login costs a server up to 0.2 s of"
                                 + " processor time",
                         tokens.loginsPerSecond(),
                         new ShortTokens(former, tokens.sessions()).loginsPerSecond(),
