@@ -178,6 +178,6 @@ record SecureSteps(Run run, Observer observer, RunningJob job, LiveSettings live
                                 "The new settings are in conf/application.properties of each"
                                         + " server. If a tool deploys that file, copy them there.");
         tasks.forEach(line -> run.timeline().record(Event.Kind.TO_DO, line));
-        return "every server refuses the old credentials";
+        return "every server refuses the published credentials";
     }
 }
