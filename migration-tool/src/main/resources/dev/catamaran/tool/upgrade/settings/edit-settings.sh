@@ -37,7 +37,7 @@ edit_settings() {
         sed -E "/^[[:space:]]*(${keys%|})[[:space:]]*[=:]/ { /\\\\[[:space:]]*\$/! d; }" $file
         # an empty line ends an unfinished last one
         [ -z "$(tail -c 1 $file)" ] && ! tail -n 1 $file | grep -q '\\[[:space:]]*$' || printf '\n\n'
-        grep = <<<"$entries" || true
+        grep '=' <<<"$entries" || true
     } >$next
     dd if=/dev/null of=$next conv=notrunc,fsync status=none
     # The check takes a later time for a sign that the server has other secrets than its file.
