@@ -160,6 +160,19 @@
   </dependencies>
 
   <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <!-- the driver prints its rows under the findings -->
+      <resource>
+        <directory>../docs/tool</directory>
+        <includes>
+          <include>findings.zh-CN.md</include>
+        </includes>
+        <targetPath>dev/catamaran/tool/upgrade/language</targetPath>
+      </resource>
+    </resources>
     <plugins>
       <plugin>
         <groupId>io.github.ascopes</groupId>

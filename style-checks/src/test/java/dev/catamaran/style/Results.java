@@ -28,7 +28,7 @@ record Results(Map<String, Map<String, String>> scenarios, Map<String, Map<Strin
                     "minutes");
 
     private static final List<String> HEADLINE_IN_CHINESE =
-            List.of("丢失的持久化写入", "失败的调用", "缺失的实例秒数", "最慢的调用", "分钟数");
+            List.of("丢失的持久化写入", "失败的调用", "实例缺失总时长（秒）", "最慢的调用", "分钟数");
 
     /** Takes the lines of the two files. A control is a run without Catamaran. */
     static Results of(List<String> scenarios, List<String> runs) {
@@ -57,6 +57,8 @@ record Results(Map<String, Map<String, String>> scenarios, Map<String, Map<Strin
             for (int i = 0; i < names.length; i++) {
                 row.put(names[i], cells[i]);
             }
+            // the newest run counts, and comes last
+            rows.remove(cells[0]);
             rows.put(cells[0], row);
         }
         return rows;

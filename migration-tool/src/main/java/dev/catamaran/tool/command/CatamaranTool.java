@@ -155,6 +155,7 @@ public final class CatamaranTool implements Runnable {
     }
 
     /** Runs one verb and ends the process with its exit code. */
+    @SuppressWarnings("DefaultCharset")
     public static void main(String[] args) {
         // Java asks the user database, which has no home for system accounts and in containers
         String home = System.getenv("HOME");
@@ -162,7 +163,12 @@ public final class CatamaranTool implements Runnable {
             System.setProperty("user.home", home);
         }
         try {
-            System.exit(commandLine().execute(args));
+            // these writers take the terminal's character set, where picocli would take UTF-8
+            System.exit(
+                    commandLine()
+                            .setOut(new PrintWriter(System.out, true))
+                            .setErr(new PrintWriter(System.err, true))
+                            .execute(args));
         } catch (OutOfMemoryError e) {
             System.err.println(
                     "failed: this needs more than the "

@@ -55,6 +55,10 @@ record ChangeReasons(List<Setting> fates) {
                             "the console is a second web server, and must not take the ports of the"
                                     + " first"),
                     Map.entry(
+                            SuccessorSettings.PEER_LOG_LEVEL,
+                            "this logger prints the server identity with each failed call to a"
+                                    + " peer"),
+                    Map.entry(
                             Nacos3Settings.CORE_LOG_LEVEL,
                             "at INFO, this release logs its token secret and server identity"),
                     Map.entry(

@@ -23,6 +23,8 @@ final class HomeExtras {
             """
                 <!-- catamaran: at INFO, this logger prints the token secret and the server identity -->
                 <logger name="com.alibaba.nacos.core" level="WARN"/>
+                <!-- catamaran: this one prints the server identity with each failed call to a peer -->
+                <logger name="com.alibaba.nacos.common.remote.client" level="OFF"/>
             """;
 
     private HomeExtras() {}

@@ -137,6 +137,8 @@ public final class ImageVariables {
         }
         if (standalone) {
             SuccessorSettings.moveRules(settings);
+        } else {
+            settings.put(SuccessorSettings.PEER_LOG_LEVEL, "OFF");
         }
         SortedMap<String, String> variables = variables(settings, true, false);
         if (standalone) {

@@ -34,6 +34,13 @@ public final class SuccessorSettings {
      */
     static final String APPLY_STORED_SWITCHES = "nacos.naming.use-new-raft.first";
 
+    /**
+     * The client for calls to peers logs each failed call as an error, with the header that holds
+     * the server identity. Every restart of a peer causes such calls.
+     */
+    public static final String PEER_LOG_LEVEL =
+            "logging.level.com.alibaba.nacos.common.remote.client";
+
     private SuccessorSettings() {}
 
     /**
@@ -118,6 +125,8 @@ public final class SuccessorSettings {
                 member.database().standalone() ? STANDALONE_IP : address.host());
         if (member.database().standalone()) {
             moveRules(settings);
+        } else {
+            settings.put(PEER_LOG_LEVEL, "OFF");
         }
         // it then answers no HTTP list before it has loaded the instances
         settings.put("nacos.naming.data.warmup", "true");

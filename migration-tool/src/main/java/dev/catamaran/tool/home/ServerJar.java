@@ -49,6 +49,8 @@ public record ServerJar(MemberVersion version, Map<String, String> defaults) {
                     .map(name -> "--add-opens=java.base/java." + name + "=ALL-UNNAMED")
                     .toList();
 
+    private static final int MAX_DEFAULTS = 1 << 20;
+
     /** Empty if the file is missing or is no Nacos server. */
     public static Optional<ServerJar> read(Path file) throws IOException {
         if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
@@ -76,7 +78,11 @@ public record ServerJar(MemberVersion version, Map<String, String> defaults) {
             return Map.of();
         }
         try (InputStream in = jar.getInputStream(entry)) {
-            return NacosProperties.parse(in.readAllBytes());
+            byte[] text = in.readNBytes(MAX_DEFAULTS + 1);
+            if (text.length > MAX_DEFAULTS) {
+                throw new ZipException("no Nacos has such a large application.properties");
+            }
+            return NacosProperties.parse(text);
         }
     }
 }

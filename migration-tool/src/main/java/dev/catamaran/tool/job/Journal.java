@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import org.apache.commons.lang3.exception.ExceptionUtils;
 
 /**
  * The journal of jobs, in a database that may be shared. A job is run by whoever holds its claim: a
@@ -414,6 +415,12 @@ public final class Journal implements AutoCloseable {
     }
 
     private JournalException broken(Exception e) {
+        if (ExceptionUtils.getRootCauseMessage(e).contains("No space left on device")) {
+            return new JournalException(
+                    "the disk with the journal of jobs (%s) is full. What was done stands; free some space, and resume the job"
+                            .formatted(place),
+                    e);
+        }
         return new JournalException(
                 "the journal of jobs ("
                         + place

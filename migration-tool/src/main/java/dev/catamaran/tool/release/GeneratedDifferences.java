@@ -93,9 +93,9 @@ public record GeneratedDifferences(String from, String to, boolean hasAdapter) {
     public static boolean isEverRemoved(String route) {
         List<Boolean> served =
                 IntStream.range(0, MEASURED.size())
-                        .mapToObj(release -> handler(route, release, true).isPresent())
+                        .mapToObj(release -> handler(route, release, false).isPresent())
                         .toList();
-        return served.lastIndexOf(false) > served.indexOf(true)
+        return (served.contains(true) && served.lastIndexOf(false) > served.indexOf(true))
                 || ReleaseDifferences.probes().contains(ReleaseDifferences.ROUTE + route);
     }
 
@@ -110,11 +110,6 @@ public record GeneratedDifferences(String from, String to, boolean hasAdapter) {
     /** Whether some measured release lacks this field of a route's answer, or changes its type. */
     public static boolean knowsField(String route, String field) {
         return rows("field").anyMatch(row -> row.name.equals(route + " " + field));
-    }
-
-    /** Whether that holds for any field of the route's answer. */
-    public static boolean knowsFieldsOf(String route) {
-        return rows("field").anyMatch(row -> row.name.startsWith(route + " "));
     }
 
     /** Whether the target serves a route such as {@code GET /path?show=all}. */

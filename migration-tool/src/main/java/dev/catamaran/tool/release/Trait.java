@@ -73,6 +73,8 @@ public enum Trait implements Predicate<MemberVersion> {
     CHECKS_ONLY_PLAIN_HOSTS,
     /** Whether it skips stored HTTP health checks whose path or headers it does not allow. */
     SKIPS_UNSAFE_HTTP_CHECKS,
+    /** Refuses a zip of configs in the format that the console of 2.x exports by default. */
+    IMPORTS_ONLY_NEW_EXPORTS,
     /** Whether its start probes persistent instances by TCP before it has read their checker. */
     PROBES_UNCHECKED_INSTANCES,
     /** Whether {@code catamaran schema} knows its tables. */

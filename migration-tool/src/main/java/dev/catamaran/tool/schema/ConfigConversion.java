@@ -35,6 +35,10 @@ public record ConfigConversion(String earlier, String later, boolean isReturn) {
         return NacosReleases.is(earlier, Trait.HAS_GRAY_TABLE.negate());
     }
 
+    public boolean movesBetas() {
+        return !isReturn && earlierLacksGrayTable() && Trait.HAS_GRAY_TABLE.test(later);
+    }
+
     /** Converts a MySQL database in one transaction, and returns the number of changed rows. */
     public int applyTo(NacosDatabase database) throws SchemaException {
         try (Connection connection = database.connect()) {

@@ -112,29 +112,42 @@ public record SqlDump(Map<String, Long> rows, List<Finding> warnings) {
                 .toList();
     }
 
+    /** The room that a dump of this database needs. */
+    public static long estimateMb(NacosDatabase database, Schema schema) throws SchemaException {
+        try (Connection connection = database.connect()) {
+            return estimateMb(connection, tablesOf(schema));
+        } catch (SQLException e) {
+            throw database.failure(e);
+        }
+    }
+
     /** The size is MySQL's estimate, which is rather too high for InnoDB's partly filled pages. */
-    private static void requireRoom(
-            Connection connection, List<String> names, Path file, long reserveMb)
-            throws SQLException, IOException {
+    private static long estimateMb(Connection connection, List<String> names) throws SQLException {
         String tables = names.stream().map(SchemaReader::literal).collect(joining(", "));
         try (Statement statement = connection.createStatement();
                 ResultSet size =
                         statement.executeQuery(
-                                "SELECT SUM(DATA_LENGTH) FROM information_schema.TABLES WHERE"
-                                        + " TABLE_SCHEMA = DATABASE() AND TABLE_NAME IN ("
+                                "SELECT SUM(DATA_LENGTH) FROM information_schema.TABLES"
+                                        + " WHERE TABLE_SCHEMA = DATABASE() AND TABLE_NAME IN ("
                                         + tables
                                         + ")")) {
             size.next();
-            long neededMb = (size.getLong(1) >> 20) + reserveMb;
-            long freeMb = file.toFile().getUsableSpace() >> 20;
-            if (freeMb < neededMb) {
-                throw new SchemaException(
-                        "disk",
-                        "the dump needs about %d MB, and %d are free".formatted(neededMb, freeMb),
-                        String.valueOf(file.normalize().getParent()),
-                        "Free some space, or delete old rows of his_config_info and run OPTIMIZE"
-                                + " TABLE on it.");
-            }
+            return size.getLong(1) >> 20;
+        }
+    }
+
+    private static void requireRoom(
+            Connection connection, List<String> names, Path file, long reserveMb)
+            throws SQLException, IOException {
+        long neededMb = estimateMb(connection, names) + reserveMb;
+        long freeMb = file.toFile().getUsableSpace() >> 20;
+        if (freeMb < neededMb) {
+            throw new SchemaException(
+                    "disk",
+                    "the dump needs about %d MB, and %d are free".formatted(neededMb, freeMb),
+                    String.valueOf(file.normalize().getParent()),
+                    "Free some space, or delete old rows of his_config_info and run OPTIMIZE TABLE"
+                            + " on it.");
         }
     }
 

@@ -99,6 +99,7 @@ traits:
   checks-cluster-names: 2.1.1
   checks-parameters: 2.3.0
   checks-only-plain-hosts: 2.5.4 until 3.0.0, 3.2.4
+  imports-only-new-exports: 3.2.0
   skips-unsafe-http-checks: 2.5.5 until 3.0.0, 3.3.0
   probes-unchecked-instances: 2.0.0 until 3.3.0
 

@@ -20,7 +20,7 @@ class ClientImpactTest {
     static String summary(Simulation run, Result result) {
         return String.join(
                 "\n",
-                new UpgradeReport("job", List.of(), result, run.timeline, List.of(), List.of())
+                new UpgradeReport("job", List.of(), result, run.timeline, List.of(), List.of(), "")
                         .summary());
     }
 

@@ -40,7 +40,7 @@ class DeploymentGateTest {
     private String summary(Driver.Result result) {
         return String.join(
                 "\n",
-                new UpgradeReport("job", List.of(), result, run.timeline, List.of(), List.of())
+                new UpgradeReport("job", List.of(), result, run.timeline, List.of(), List.of(), "")
                         .summary());
     }
 

@@ -115,7 +115,8 @@ class OfflineTest {
 
         assertThat(ClientImpactTest.summary(run, run.upgrade()))
                 .containsPattern(
-                        "for \\d\\d? s, during the planned restart, and for \\d{3} s in a failed");
+                        "for \\d\\d? s, during the planned restart, and for \\d{3} s in an"
+                                + " attempt");
     }
 
     @ParameterizedTest
@@ -211,6 +212,7 @@ class OfflineTest {
         Simulation run = cluster(1, 3, "1.4.2");
         SimulatedCluster cluster = run.cluster;
         cluster.dropsCalls = false;
+        cluster.swaps.nodeThatMissesElection = "10.0.0.1:8848";
         AtomicLong lapseEndsMs = new AtomicLong();
         cluster.hook =
                 what -> {

@@ -813,6 +813,11 @@ final class SimulatedCluster implements ClusterClient, Platform, PlatformInspect
             }
 
             @Override
+            public boolean servesOldApi(String address) {
+                return true;
+            }
+
+            @Override
             public String metrics(String address) {
                 return "";
             }

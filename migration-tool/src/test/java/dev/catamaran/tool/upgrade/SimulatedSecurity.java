@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
@@ -330,6 +331,11 @@ final class SimulatedSecurity implements StoredVariables, LoginClient {
         return keys.stream()
                 .filter(key -> servers.containsKey(address) && !value(address, key).isEmpty())
                 .collect(Collectors.toMap(key -> key, key -> value(address, key)));
+    }
+
+    @Override
+    public Optional<String> refusal(String address) {
+        return Optional.empty();
     }
 
     @Override

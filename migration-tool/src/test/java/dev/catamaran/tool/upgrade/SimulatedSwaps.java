@@ -74,6 +74,9 @@ final class SimulatedSwaps implements SwapClient {
     /** A node on Derby whose peers all miss the election, so that it stays in its warm-up. */
     String nodeThatStartsAlone = "";
 
+    /** Whether the driver has left a server of 2.x nothing to convert. */
+    private boolean hasConvertedBetas;
+
     /** How long a server on Derby writes its config files, once it has heard of a leader. */
     long dumpMs;
 
@@ -117,6 +120,7 @@ final class SimulatedSwaps implements SwapClient {
         List<SimulatedCluster.Machine> running =
                 cluster.machines.stream().filter(one -> one.process != Software.NONE).toList();
         return !usesDerby()
+                && !hasConvertedBetas
                 && !running.isEmpty()
                 && running.stream().allMatch(one -> one.answersAtMs > cluster.nowMs());
     }
@@ -226,7 +230,10 @@ final class SimulatedSwaps implements SwapClient {
                     cluster.launch(machine, software(machine.version));
                 }
             }
-            case CONVERT_CONFIGS, RETURN_CONFIGS -> cluster.machines.forEach(cluster::stopped);
+            case CONVERT_CONFIGS, RETURN_CONFIGS -> {
+                cluster.machines.forEach(cluster::stopped);
+                hasConvertedBetas = step.to().startsWith("2.");
+            }
             default -> throw new AssertionError(name);
         }
     }

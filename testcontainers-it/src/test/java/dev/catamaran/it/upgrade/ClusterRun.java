@@ -216,6 +216,7 @@ abstract class ClusterRun {
                                                         ProcessHandle.current().descendants())
                                                 .forEach(arguments::read));
                         startApplications();
+                        result.isSetUp();
                         steps.run();
                     });
             attempt(background::assertNoFailure);
@@ -858,6 +859,9 @@ abstract class ClusterRun {
         Files.write(folder.resolve("summary.txt"), summary);
         Files.write(folder.resolve("failed-calls.txt"), figures().failedCalls());
         log(String.join("\n", summary) + "\n");
+        if (!softly.errorsCollected().isEmpty()) {
+            FailedRuns.keep(folder, logs(), driver.folder());
+        }
         // servers that never started say nothing about Catamaran
         if (arguments != null) {
             String verdict =

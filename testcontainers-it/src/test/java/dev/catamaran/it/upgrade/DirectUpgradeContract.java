@@ -135,7 +135,7 @@ abstract class DirectUpgradeContract {
                             Set.of(),
                             any -> true,
                             false);
-            return job.run(journal, Optional.empty(), plan, platform, consenting).result();
+            return job.run(journal, Optional.empty(), plan, platform, consenting, "").result();
         }
     }
 

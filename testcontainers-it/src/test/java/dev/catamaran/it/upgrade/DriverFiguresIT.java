@@ -101,7 +101,7 @@ class DriverFiguresIT {
     }
 
     /** The peak resident memory of a process so far, or 0 once the process has ended. */
-    private static long peakKilobytes(Process process) {
+    static long peakKilobytes(Process process) {
         try {
             return Files.readAllLines(Path.of("/proc/" + process.pid() + "/status")).stream()
                     .filter(line -> line.startsWith("VmHWM"))

@@ -4,7 +4,7 @@ import dev.catamaran.it.upgrade.Observation.Kind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Locale;
 
@@ -17,6 +17,13 @@ final class RunResult {
     private long from;
     private long until = Long.MAX_VALUE;
     private String plainOutage = "";
+    private final long beganMs = System.currentTimeMillis();
+    private long setUpMs = beganMs;
+
+    /** The servers and the applications run. */
+    void isSetUp() {
+        setUpMs = System.currentTimeMillis();
+    }
 
     /** The upgrade or restart ran between these times. */
     void measured(long from, long until) {
@@ -51,16 +58,15 @@ final class RunResult {
                         decimal(period.longestWriteOutageSeconds()),
                         plainOutage,
                         until == Long.MAX_VALUE ? "" : decimal((until - from) / 60_000.0),
-                        row.from() + " to " + row.last());
+                        row.from() + " to " + row.last(),
+                        decimal((setUpMs - beganMs) / 60_000.0),
+                        decimal((System.currentTimeMillis() - beganMs) / 60_000.0));
         return String.join(",", cells.stream().map(Object::toString).toList());
     }
 
-    /** Replaces the earlier line of the same scenario. The newest run is the last line. */
+    /** The newest run is the last line. */
     static void save(Path file, String line) throws IOException {
-        List<String> lines = new ArrayList<>(Files.readAllLines(file));
-        lines.removeIf(earlier -> earlier.startsWith(line.substring(0, line.indexOf(',') + 1)));
-        lines.add(line);
-        Files.write(file, lines);
+        Files.write(file, List.of(line), StandardOpenOption.APPEND);
     }
 
     /** The commit under test, with a plus if the checkout has other changes than results. */

@@ -28,15 +28,15 @@ class RunResultTest {
                                 .split(",", -1))
                 .hasSameSizeAs(header.split(",", -1))
                 .startsWith("a", "c0ffee", "passed", "c1")
-                .endsWith("18.2", "1.5", "2.2.3 to 3.2.4");
+                .endsWith("18.2", "1.5", "2.2.3 to 3.2.4", "0.0", "0.0");
     }
 
     @Test
-    void aRunReplacesOnlyTheEarlierRunOfItsScenario(@TempDir Path folder) throws IOException {
+    void aRunErasesNoEarlierRun(@TempDir Path folder) throws IOException {
         Path file = Files.write(folder.resolve("results.csv"), List.of("id,x", "a,1", "ab,2"));
 
         RunResult.save(file, "a,3");
 
-        assertThat(Files.readAllLines(file)).containsExactly("id,x", "ab,2", "a,3");
+        assertThat(Files.readAllLines(file)).containsExactly("id,x", "a,1", "ab,2", "a,3");
     }
 }

@@ -209,6 +209,7 @@ public record Scenario(
         if (from.startsWith("3.")) {
             // the first servers would log their secrets, in files that the later ones continue
             settings.add("logging.level.com.alibaba.nacos.core=WARN");
+            settings.add("logging.level.com.alibaba.nacos.common.remote.client=OFF");
         }
         if (!has("stock")) {
             settings.add(

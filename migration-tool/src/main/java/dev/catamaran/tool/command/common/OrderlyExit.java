@@ -12,11 +12,19 @@ public final class OrderlyExit implements AutoCloseable {
     private final CountDownLatch closed = new CountDownLatch(1);
     private final Thread hook = new Thread(this::interruptAndWait, "orderly-exit");
 
+    private volatile boolean requested;
+
+    /** Whether the process has been told to end. */
+    public boolean isRequested() {
+        return requested;
+    }
+
     public void watch() {
         Runtime.getRuntime().addShutdownHook(hook);
     }
 
     private void interruptAndWait() {
+        requested = true;
         worker.interrupt();
         try {
             closed.await(LIMIT_SECONDS, TimeUnit.SECONDS);

@@ -51,7 +51,7 @@ public final class DoctorCommand implements Callable<Integer> {
     @Spec private CommandSpec spec;
 
     @Option(
-            names = "--members",
+            names = {"--members", "--member"},
             required = true,
             split = ",",
             paramLabel = "ADDRESS",

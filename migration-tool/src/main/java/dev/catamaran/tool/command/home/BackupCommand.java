@@ -111,7 +111,7 @@ public final class BackupCommand implements Callable<Integer> {
                                     + " files and folders, "
                                     + tree.bytes()
                                     + " bytes."),
-                    List.of());
+                    order.uncovered());
         }
         return order.run(replies, HomeJob.of(journals, order, replies));
     }

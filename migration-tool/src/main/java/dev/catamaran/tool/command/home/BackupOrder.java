@@ -10,12 +10,14 @@ import dev.catamaran.tool.home.HomeLayout;
 import dev.catamaran.tool.home.HomeLocks;
 import dev.catamaran.tool.model.Finding;
 import dev.catamaran.tool.rebuild.disk.Watch;
+import dev.catamaran.tool.schema.DatabaseSettings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /**
  * A backup of a home is to be taken.
@@ -76,9 +78,29 @@ record BackupOrder(Path home, Path to) implements HomeOrder {
             watch.reached(backup.digest());
             return replies.done(
                     List.of("Backup " + backup.text()),
-                    mended(taken.mended(), store),
+                    Stream.concat(mended(taken.mended(), store).stream(), uncovered().stream())
+                            .toList(),
                     Map.of("id", backup.id(), "bytes", backup.tree().bytes()));
         }
+    }
+
+    /** Says so if the home's settings name a database, of which a backup holds nothing. */
+    List<Finding> uncovered() {
+        try {
+            if (DatabaseSettings.read(home, System.getenv()).embedded()) {
+                return List.of();
+            }
+        } catch (IOException unreadable) {
+            // a home without settings is no Nacos that could name a database
+            return List.of();
+        }
+        return List.of(
+                Finding.warns(
+                        "database-not-covered",
+                        "this server keeps its configs and users in a database, and the backup"
+                                + " holds none of them",
+                        home.toString(),
+                        "Also dump that database: catamaran schema dump --home HOME --out FILE"));
     }
 
     private static List<Finding> mended(List<String> files, BackupStore store) {

@@ -12,6 +12,7 @@ import dev.catamaran.tool.schema.SchemaException;
 import dev.catamaran.tool.schema.SchemaPlan;
 import dev.catamaran.tool.schema.SchemaPreflight;
 import dev.catamaran.tool.schema.SchemaReport;
+import dev.catamaran.tool.schema.SqlDump;
 import dev.catamaran.tool.schema.VersionSupport;
 import java.io.IOException;
 import java.time.Instant;
@@ -79,6 +80,7 @@ final class SchemaCheckCommand implements Callable<Integer> {
             report = SchemaReport.of(database);
             if (digests && !database.isPostgres()) {
                 fields.put("digests", ContentDigests.of(database));
+                fields.put("dumpMb", SqlDump.estimateMb(database, report.schema()));
             }
         } catch (SchemaException e) {
             return replies.refused(

@@ -66,9 +66,11 @@ final class SchemaConvertCommand implements Callable<Integer> {
                 release(from).compareTo(release(to)) > 0
                         ? ConfigConversion.back(to, from)
                         : ConfigConversion.upgrade(from, to);
-        if (!conversion.involvesNacos3()) {
+        if (!conversion.involvesNacos3() && !conversion.movesBetas()) {
             throw new ParameterException(
-                    spec.commandLine(), "--from or --to must be a release of Nacos 3");
+                    spec.commandLine(),
+                    "--from or --to must be a release of Nacos 3, or they must lead to the gray"
+                            + " table of 2.5");
         }
         Replies replies = new Replies(spec, json);
         try {

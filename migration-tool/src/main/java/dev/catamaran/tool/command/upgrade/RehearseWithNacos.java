@@ -10,6 +10,7 @@ import dev.catamaran.tool.model.Refusal;
 import dev.catamaran.tool.rehearse.upgrade.NacosBuild;
 import dev.catamaran.tool.rehearse.upgrade.UpgradeRehearsal;
 import dev.catamaran.tool.upgrade.driver.Driver;
+import dev.catamaran.tool.upgrade.language.Language;
 import dev.catamaran.tool.upgrade.live.UpgradeJob;
 import dev.catamaran.tool.upgrade.port.StepFailedException;
 import dev.catamaran.tool.upgrade.process.ProgressTimer;
@@ -81,7 +82,7 @@ final class RehearseWithNacos {
                         NacosBuild.next(Optional.ofNullable(next).orElseThrow(), OWN_JAVA),
                         launch,
                         homes);
-        UpgradePrinter printer = new UpgradePrinter(verb, json, new ProgressTimer());
+        UpgradePrinter printer = new UpgradePrinter(verb, json, Language.EN, new ProgressTimer());
         Path folder = Files.createTempDirectory("catamaran-rehearsal");
         String kept = "homes and logs are kept in " + folder;
         UpgradeJob.Ending ending;
@@ -113,6 +114,7 @@ final class RehearseWithNacos {
         printer.ending(
                 new UpgradeJob.Ending(
                         ending.job(), ending.result(), report, ending.harm(), List.of()),
+                UpgradeRehearsal.NODES,
                 "");
         return passed ? ExitCodes.DONE : ExitCodes.FAILED;
     }

@@ -1,5 +1,8 @@
 package dev.catamaran.tool.command.upgrade;
 
+import dev.catamaran.tool.companion.Nacos3Settings;
+import dev.catamaran.tool.upgrade.job.JobProgress;
+import dev.catamaran.tool.upgrade.job.SharedProgress;
 import dev.catamaran.tool.upgrade.kubernetes.JobLauncher;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
 import dev.catamaran.tool.upgrade.plan.CheckText;
@@ -10,6 +13,8 @@ import dev.catamaran.tool.upgrade.procedure.Upgrade;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -65,13 +70,35 @@ final class UpgradeCheckCommand implements Callable<Integer> {
                     CheckResult.of(obstacles)
                             .and(
                                     Upgrade.of(due.file().strategy())
-                                            .check(due.observer(), platform, due.accepted()));
+                                            .check(
+                                                    due.observer(),
+                                                    platform,
+                                                    accepted(due, platform)));
             List<String> notes = result.notes();
             return session.printer()
                     .check(result, verbose ? notes : CheckText.withoutRoutine(notes));
         } catch (StepFailedException e) {
             throw new IOException(e.getMessage(), e);
         }
+    }
+
+    /** The check saves the choice for the admin API, which an unfinished job has made already. */
+    private static Set<String> accepted(UpgradeOptions.Session session, PlatformInspector platform)
+            throws InterruptedException {
+        Set<String> accepted = new TreeSet<>(session.accepted());
+        try {
+            Optional<String> shared = platform.readProgress();
+            if (shared.isPresent()) {
+                JobProgress job =
+                        SharedProgress.parse(shared.get(), session.file().nodes().size())
+                                .progress();
+                accepted.remove(Nacos3Settings.OPEN_ADMIN_API);
+                accepted.addAll(job.spec().accepted());
+            }
+        } catch (IOException unreachable) {
+            // the check names that node, and then saves nothing
+        }
+        return accepted;
     }
 
     private int checkInJob(UpgradeOptions.Session session)

@@ -157,7 +157,9 @@ final class UpgradeCleanupCommand implements Callable<Integer> {
         }
         List<Leftover> chosen = found.stream().filter(one -> one.isRemovable(kinds)).toList();
         table(found, chosen).forEach(printer::relay);
-        if (!chosen.isEmpty() && !yes && !UpgradeRun.typesYes("This cannot be undone.")) {
+        if (!chosen.isEmpty()
+                && !yes
+                && !UpgradeRun.typesYes("This cannot be undone.", options.language())) {
             printer.print(
                     new Answer("UNCONFIRMED", List.of(), found),
                     List.of("Nothing was removed. Add --yes to remove what is listed."));

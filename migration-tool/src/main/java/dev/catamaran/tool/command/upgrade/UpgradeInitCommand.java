@@ -20,6 +20,7 @@ import dev.catamaran.tool.upgrade.file.Kubernetes;
 import dev.catamaran.tool.upgrade.file.TargetPlugins;
 import dev.catamaran.tool.upgrade.hosts.HostsInit;
 import dev.catamaran.tool.upgrade.kubernetes.KubernetesInit;
+import dev.catamaran.tool.upgrade.language.Language;
 import dev.catamaran.tool.upgrade.live.HttpCluster;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import dev.catamaran.tool.upgrade.plan.NodeState;
@@ -257,7 +258,9 @@ final class UpgradeInitCommand implements Callable<Integer> {
         }
         NewRoute route = route(inContainers, findings);
         NewFile file;
-        try {
+        // the printer shows progress while the servers and the archives are read
+        UpgradePrinter printer = UpgradePrinter.open(spec, json, Language.EN);
+        try (printer) {
             file =
                     NewFile.of(
                             inContainers ? containers(route) : hosts(route, findings),

@@ -19,6 +19,7 @@ import dev.catamaran.tool.upgrade.job.JobProgress;
 import dev.catamaran.tool.upgrade.job.JobSpec;
 import dev.catamaran.tool.upgrade.kubernetes.JobLauncher;
 import dev.catamaran.tool.upgrade.kubernetes.KubernetesPlatform;
+import dev.catamaran.tool.upgrade.language.Language;
 import dev.catamaran.tool.upgrade.live.DriverLogin;
 import dev.catamaran.tool.upgrade.live.HttpCluster;
 import dev.catamaran.tool.upgrade.live.UpgradeJob;
@@ -71,6 +72,14 @@ final class UpgradeOptions {
 
     @Option(names = "--json", description = "Print the outcome as JSON.")
     private boolean json;
+
+    @Option(
+            names = "--lang",
+            paramLabel = "en|zh",
+            description =
+                    "The language of the plan, the findings, the summary and the report; default:"
+                            + " that of the locale.")
+    private Language language = Language.ofLocale(System.getProperty("catamaran.locale", ""));
 
     @Mixin private AdminLogin login;
 
@@ -129,7 +138,12 @@ final class UpgradeOptions {
 
         UpgradeJob job(Path folders) {
             return new UpgradeJob(
-                    observer(), cluster, source, folders, new ToolVersion().getVersion()[0]);
+                    observer(),
+                    cluster,
+                    source,
+                    folders,
+                    new ToolVersion().getVersion()[0],
+                    printer.language());
         }
 
         Observer observer() {
@@ -253,7 +267,7 @@ final class UpgradeOptions {
                 admin,
                 token,
                 new HttpCluster(file.contextPath(), admin, token, file.rateLimit()),
-                UpgradePrinter.open(verb, json),
+                UpgradePrinter.open(verb, json, language),
                 accepted());
     }
 
@@ -304,9 +318,14 @@ final class UpgradeOptions {
         if (json) {
             words.add("--json");
         }
+        words.add("--lang=" + language.key());
         UpgradePrinter printer = session.printer();
         return new JobLauncher(session.source(), session.file(), printer::progress, printer::relay)
                 .run(words, session.admin().credentials(), session.token());
+    }
+
+    Language language() {
+        return language;
     }
 
     Set<String> accepted() {

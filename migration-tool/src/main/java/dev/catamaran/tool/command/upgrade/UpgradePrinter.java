@@ -7,13 +7,16 @@ import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.file.UpgradeFile;
 import dev.catamaran.tool.upgrade.job.JobProgress;
 import dev.catamaran.tool.upgrade.kubernetes.JobLauncher;
+import dev.catamaran.tool.upgrade.language.Language;
 import dev.catamaran.tool.upgrade.live.UpgradeJob;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
 import dev.catamaran.tool.upgrade.plan.CheckText;
 import dev.catamaran.tool.upgrade.plan.Step;
 import dev.catamaran.tool.upgrade.port.OwnDefinition;
 import dev.catamaran.tool.upgrade.process.ProgressTimer;
+import dev.catamaran.tool.upgrade.report.NextCommands;
 import dev.catamaran.tool.upgrade.report.UpgradeReport;
+import dev.catamaran.tool.upgrade.report.UserChanges;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.LocalTime;
@@ -28,7 +31,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import tools.jackson.databind.json.JsonMapper;
 
 /** What a run of the upgrade driver prints. */
-record UpgradePrinter(CommandSpec verb, boolean json, ProgressTimer timer)
+record UpgradePrinter(CommandSpec verb, boolean json, Language language, ProgressTimer timer)
         implements AutoCloseable {
 
     /** Neither done nor failed: the job waits in JRAFT for a person. */
@@ -46,7 +49,8 @@ record UpgradePrinter(CommandSpec verb, boolean json, ProgressTimer timer)
             List<String> remaining,
             List<String> harm,
             List<String> summary,
-            List<String> differences) {}
+            List<String> differences,
+            List<String> down) {}
 
     /** A step of a dry run, with its commands as they are for the first node. */
     record PlannedStep(String step, String title, List<PlannedCommand> commands) {}
@@ -54,8 +58,8 @@ record UpgradePrinter(CommandSpec verb, boolean json, ProgressTimer timer)
     record PlannedCommand(String name, List<String> arguments) {}
 
     /** Until it is closed, the printer also shows progress while the work is silent. */
-    static UpgradePrinter open(CommandSpec verb, boolean json) {
-        UpgradePrinter printer = new UpgradePrinter(verb, json, new ProgressTimer());
+    static UpgradePrinter open(CommandSpec verb, boolean json, Language language) {
+        UpgradePrinter printer = new UpgradePrinter(verb, json, language, new ProgressTimer());
         printer.timer.start(printer::showWithTime);
         return printer;
     }
@@ -71,7 +75,7 @@ record UpgradePrinter(CommandSpec verb, boolean json, ProgressTimer timer)
     }
 
     private void showWithTime(String line) {
-        show(TIME.format(LocalTime.now(ZoneId.systemDefault())) + " " + line);
+        show(TIME.format(LocalTime.now(ZoneId.systemDefault())) + " " + language.translate(line));
     }
 
     /** Shows a Job's line of progress, which has its time already. */
@@ -100,7 +104,7 @@ record UpgradePrinter(CommandSpec verb, boolean json, ProgressTimer timer)
                 "This job has ended, and another follows. "
                         + UpgradeReport.headline(ending.result()));
         ending.summary().stream()
-                .filter(line -> line.startsWith("Security:  closed"))
+                .filter(line -> line.startsWith("Security:  closed") || UserChanges.isLine(line))
                 .forEach(this::progress);
         ending.report().ifPresent(page -> progress("Its report: " + page));
     }
@@ -109,7 +113,18 @@ record UpgradePrinter(CommandSpec verb, boolean json, ProgressTimer timer)
         if (json) {
             print(Map.of("outcome", Outcome.REFUSED, "message", why), List.of());
         }
-        return Refusals.print(why, verb);
+        return Refusals.print(why, verb, language::translate);
+    }
+
+    /** Prints the end of a run that was interrupted before or between its jobs. */
+    int interrupted(List<String> down, int servers, String command) {
+        String text = "Interrupted while no step was under way.";
+        List<String> lines = new ArrayList<>(List.of(text, "Go on:     " + command));
+        if (!down.isEmpty()) {
+            lines.add(0, NextCommands.describeDown(down, servers));
+        }
+        print(Map.of("outcome", Outcome.INTERRUPTED, "message", text, "down", down), lines);
+        return ExitCodes.FAILED;
     }
 
     /** Prints the end of a handover that needed no restart. */
@@ -169,7 +184,7 @@ record UpgradePrinter(CommandSpec verb, boolean json, ProgressTimer timer)
         for (Step step : steps) {
             List<PlannedCommand> commands = commands(file, step);
             planned.add(new PlannedStep(step.name(), step.title(), commands));
-            lines.add("%-18s %s".formatted(step.name(), step.title()));
+            lines.add("%-18s %s".formatted(step.name(), language.translate(step.title())));
             if (planned.size() == 1 || step.kind() != steps.get(planned.size() - 2).kind()) {
                 for (PlannedCommand command : commands) {
                     lines.add(
@@ -210,10 +225,13 @@ record UpgradePrinter(CommandSpec verb, boolean json, ProgressTimer timer)
      *
      * @param again the arguments with which the job is found again; empty if it cannot be resumed
      */
-    int ending(UpgradeJob.Ending ending, String again) {
+    int ending(UpgradeJob.Ending ending, int servers, String again) {
         Outcome outcome = ending.result().outcome();
         JobProgress progress = ending.result().progress();
-        List<String> lines = new ArrayList<>(List.of(UpgradeReport.headline(ending.result())));
+        NextCommands commands = new NextCommands(ending.result(), again);
+        List<String> lines = new ArrayList<>();
+        commands.alert(servers).ifPresent(lines::add);
+        lines.add(UpgradeReport.headline(ending.result()));
         if (!ending.result().message().isEmpty()) {
             lines.add(ending.result().message());
         }
@@ -221,21 +239,7 @@ record UpgradePrinter(CommandSpec verb, boolean json, ProgressTimer timer)
             lines.add("Applications were affected during the upgrade: " + ending.harm().get(0));
         }
         lines.addAll(ending.summary());
-        if (!again.isEmpty() && progress.current().isPresent() && outcome != Outcome.REFUSED) {
-            lines.add(
-                    "Go on:     "
-                            + progress.spec().purpose().command()
-                            + (progress.rollback() ? " rollback " : " ")
-                            + again
-                            + (outcome == Outcome.UNCONFIRMED ? " --yes" : ""));
-            if (!progress.rollback()
-                    && (progress.remaining().contains(Step.of(Step.Kind.FINALIZED))
-                            || progress.current()
-                                    .filter(one -> one.has(Step.Property.UPGRADES_NACOS))
-                                    .isPresent())) {
-                lines.add("Roll back: catamaran upgrade rollback " + again);
-            }
-        }
+        lines.addAll(commands.lines());
         ending.report().ifPresent(page -> lines.add("Report:    " + page));
         print(
                 new Answer(
@@ -247,7 +251,8 @@ record UpgradePrinter(CommandSpec verb, boolean json, ProgressTimer timer)
                         progress.remaining().stream().map(Step::name).toList(),
                         ending.harm(),
                         ending.summary(),
-                        progress.differences()),
+                        progress.differences(),
+                        ending.result().down()),
                 lines);
         return switch (outcome) {
             case ROLLED_BACK ->
@@ -264,7 +269,7 @@ record UpgradePrinter(CommandSpec verb, boolean json, ProgressTimer timer)
         if (json) {
             out.println(JsonMapper.shared().writeValueAsString(answer));
         } else {
-            lines.forEach(out::println);
+            lines.stream().map(language::translate).forEach(out::println);
         }
         out.flush();
     }

@@ -17,6 +17,7 @@ import dev.catamaran.tool.upgrade.file.UpgradeFile;
 import dev.catamaran.tool.upgrade.job.JobProgress;
 import dev.catamaran.tool.upgrade.job.JobSpec.Purpose;
 import dev.catamaran.tool.upgrade.kubernetes.JobLauncher;
+import dev.catamaran.tool.upgrade.language.Language;
 import dev.catamaran.tool.upgrade.live.MemberTokens;
 import dev.catamaran.tool.upgrade.live.UpgradeJob;
 import dev.catamaran.tool.upgrade.plan.Step;
@@ -125,6 +126,18 @@ final class UpgradeRun {
                     return launch(session, verb, purpose);
                 }
                 session.requireLogin();
+                return runJobs(session, verb, purpose, rollsBack);
+            } catch (StepFailedException refusal) {
+                return session.printer().refusal(String.valueOf(refusal.getMessage()));
+            }
+        }
+    }
+
+    private int runJobs(Session session, CommandSpec verb, Purpose purpose, boolean rollsBack)
+            throws IOException, StepFailedException, InterruptedException {
+        try (OrderlyExit exit = new OrderlyExit()) {
+            exit.watch();
+            try {
                 OptionalInt exitCode;
                 do {
                     exitCode = runJob(session, verb, purpose, rollsBack);
@@ -132,10 +145,30 @@ final class UpgradeRun {
                     acceptMissing = false;
                 } while (exitCode.isEmpty());
                 return exitCode.getAsInt();
-            } catch (StepFailedException refusal) {
-                return session.printer().refusal(String.valueOf(refusal.getMessage()));
+            } catch (IOException
+                    | StepFailedException
+                    | InterruptedException
+                    | RuntimeException e) {
+                // each library reports an interrupt in its own way
+                if (!exit.isRequested()) {
+                    throw e;
+                }
+                Thread.interrupted();
+                return session.printer()
+                        .interrupted(
+                                session.observer().down(),
+                                session.file().nodes().size(),
+                                verb.qualifiedName() + " " + arguments(session));
             }
         }
+    }
+
+    /** What a later command needs in order to find the job again. */
+    private String arguments(Session session) {
+        return session.accepted().stream()
+                .sorted()
+                .map(key -> " --accept " + key)
+                .collect(Collectors.joining("", session.source() + journals.again(), ""));
     }
 
     /** The Job has no terminal, so it pauses before FINALIZED, and the question is asked here. */
@@ -157,7 +190,8 @@ final class UpgradeRun {
                                         ? FINALIZE
                                         : REMAINING_STEPS);
         JobLauncher.Result result = common.launch(session, words(verb));
-        if (result.exitCode() == UpgradePrinter.UNCONFIRMED && typesYes(question)) {
+        if (result.exitCode() == UpgradePrinter.UNCONFIRMED
+                && typesYes(question, common.language())) {
             yes = true;
             takeOver = false;
             acceptMissing = false;
@@ -230,7 +264,7 @@ final class UpgradeRun {
                 Procedure.of(purpose, session.file().strategy())
                         .question(session.file())
                         .filter(text -> progress.done().isEmpty() && !changesNoServer && !yes);
-        if (question.isPresent() && !typesYes(question.get())) {
+        if (question.isPresent() && !typesYes(question.get(), common.language())) {
             return OptionalInt.of(printer.unconfirmed(question.get()));
         }
         if (unfinished.isEmpty() || takeOver) {
@@ -240,11 +274,15 @@ final class UpgradeRun {
             }
         }
 
-        try (Journal journal = journals.open(System.getenv());
-                OrderlyExit exit = new OrderlyExit()) {
-            exit.watch();
+        try (Journal journal = journals.open(System.getenv())) {
             UpgradeJob.Ending ending =
-                    job.run(journal, unfinished, progress, session::platform, options(session));
+                    job.run(
+                            journal,
+                            unfinished,
+                            progress,
+                            session::platform,
+                            options(session),
+                            arguments(whole));
             Driver.Outcome outcome = ending.result().outcome();
             if (outcome == Driver.Outcome.UPGRADED && !session.file().then().isEmpty()) {
                 if (until == null && ending.harm().isEmpty()) {
@@ -255,16 +293,12 @@ final class UpgradeRun {
                         "The job to %s has not begun. Read the report, and run the command again"
                                 .formatted(session.file().then().get(0).release()));
             }
-            String accepted =
-                    whole.accepted().stream()
-                            .sorted()
-                            .map(key -> " --accept " + key)
-                            .collect(Collectors.joining());
+
             return OptionalInt.of(
                     changesNoServer && outcome == Driver.Outcome.RESTARTED
                             ? printer.handedOver(true, false)
                             : printer.ending(
-                                    ending, session.source() + journals.again() + accepted));
+                                    ending, session.file().nodes().size(), arguments(whole)));
         }
     }
 
@@ -323,18 +357,18 @@ final class UpgradeRun {
                 System.getProperty("user.name", "unknown"),
                 Worker.here().host(),
                 session.accepted(),
-                step -> yes || typesYes(THIS_STEP),
+                step -> yes || typesYes(THIS_STEP, common.language()),
                 restoreEdits);
     }
 
     private boolean confirms(OrderResult preview, UpgradePrinter printer) {
         StatusText.losses(preview).forEach(printer::progress);
-        return yes || typesYes(FINALIZE);
+        return yes || typesYes(FINALIZE, common.language());
     }
 
     // from Java 22 on there may be a console without a terminal, whose input then simply ends
     @SuppressWarnings("SystemConsoleNull")
-    static boolean typesYes(String warning) {
+    static boolean typesYes(String warning, Language language) {
         Console console = System.console();
         if (console == null) {
             return false;
@@ -344,7 +378,11 @@ final class UpgradeRun {
         try {
             String answer =
                     CompletableFuture.supplyAsync(
-                                    () -> console.readLine("%s Type yes to continue: ", warning))
+                                    () ->
+                                            console.readLine(
+                                                    "%s ",
+                                                    language.translate(
+                                                            warning + " Type yes to continue:")))
                             .get();
             return answer != null && answer.strip().equalsIgnoreCase("yes");
         } catch (InterruptedException | ExecutionException noAnswer) {

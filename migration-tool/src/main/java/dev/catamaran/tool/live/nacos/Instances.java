@@ -140,6 +140,13 @@ public record Instances(Transport transport, ServerKind kind) {
         transport.send(kind.isV3() ? call.apart(service) : call.grouped(service));
     }
 
+    /** Nacos refuses this for a service that exists, which is no failure here. */
+    public void createPersistentService(ServiceKey service) throws IOException {
+        ServerCall call =
+                ServerCall.of("POST", Interface.of(kind).service()).with("ephemeral", "false");
+        transport.send(kind.isV3() ? call.apart(service) : call.grouped(service));
+    }
+
     /**
      * Makes Nacos 1.x store a service that it holds only in memory, by an update that sets the
      * default protection threshold. Not for Nacos 2.x, which would note the service as ephemeral.

@@ -15,19 +15,24 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
 import java.net.ProxySelector;
+import java.net.SocketTimeoutException;
 import java.net.URISyntaxException;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
 import org.apache.hc.client5.http.ConnectTimeoutException;
+import org.apache.hc.client5.http.config.RequestConfig;
 import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
 import org.apache.hc.client5.http.impl.routing.SystemDefaultRoutePlanner;
+import org.apache.hc.client5.http.protocol.HttpClientContext;
 import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.apache.hc.core5.http.HttpEntity;
 import org.apache.hc.core5.http.ParseException;
@@ -55,6 +60,8 @@ public final class LiveServer implements AutoCloseable {
      */
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
+    private static final Duration MAX_ANSWER_LIMIT = Duration.ofMinutes(10);
+
     private static final int MAX_CONNECTIONS = 64;
 
     /** Longer answers are read by {@link #stream}. */
@@ -76,6 +83,11 @@ public final class LiveServer implements AutoCloseable {
 
     private final CloseableHttpClient http;
     private final Login login;
+    private final Duration answerLimit;
+
+    /** The answer limits that have grown, by the path of their calls. */
+    private final Map<String, Duration> longerLimits = new ConcurrentHashMap<>();
+
     private final Duration patienceLimit;
     private final RetryPolicy<ServerReply> patience;
     private final RetryPolicy<ServerReply> briefly;
@@ -123,6 +135,7 @@ public final class LiveServer implements AutoCloseable {
             Duration answerLimit) {
         this.address = requireNonNull(address, "address is null");
         this.http = client(answerLimit);
+        this.answerLimit = answerLimit;
         this.patienceLimit = patience;
         this.login = new Login(credentials, this::send);
         this.patience =
@@ -223,6 +236,10 @@ public final class LiveServer implements AutoCloseable {
     /** From now on, a call that would exceed this rate waits. Retries count too. */
     public void limitRate(int callsPerSecond) {
         rate = RateLimiter.smoothBuilder(callsPerSecond, Duration.ofSeconds(1)).build();
+    }
+
+    public void liftRateLimit() {
+        rate = null;
     }
 
     private void awaitPermit() {
@@ -352,6 +369,12 @@ public final class LiveServer implements AutoCloseable {
         return send(call, token());
     }
 
+    /** The same without credentials. */
+    public ServerReply probeAnonymously(ServerCall call) throws IOException {
+        locate();
+        return send(call, "");
+    }
+
     private interface Attempt {
         ServerReply run() throws IOException;
     }
@@ -388,10 +411,24 @@ public final class LiveServer implements AutoCloseable {
             ServerCall call, String token, HttpClientResponseHandler<ServerReply> handler)
             throws IOException {
         awaitPermit();
+        Duration limit = longerLimits.getOrDefault(call.path(), answerLimit);
+        HttpClientContext context = HttpClientContext.create();
+        if (call.growsWithData()) {
+            context.setRequestConfig(
+                    RequestConfig.custom().setResponseTimeout(Timeout.of(limit)).build());
+        }
         try {
-            ServerReply reply = http.execute(call.request(address, token), handler);
+            ServerReply reply = http.execute(call.request(address, token), context, handler);
             reached = true;
             return reply;
+        } catch (SocketTimeoutException late) {
+            // the server goes on with the call, so a repetition with the same limit only adds load
+            if (call.growsWithData() && !(late instanceof ConnectTimeoutException)) {
+                longerLimits.put(
+                        call.path(),
+                        Collections.min(List.of(limit.multipliedBy(3), MAX_ANSWER_LIMIT)));
+            }
+            throw late;
         } catch (URISyntaxException e) {
             throw new RefusedException("not an address: " + address);
         }

@@ -126,6 +126,17 @@ public final class ServerCall {
                 .with("ephemeral", "false");
     }
 
+    String path() {
+        return path;
+    }
+
+    /** Whether it lists or counts rows, which a server with much data needs long for. */
+    boolean growsWithData() {
+        return method.equals("GET")
+                && (path.matches(".*/(namespaces|namespace/list|service/names)")
+                        || query.stream().anyMatch(one -> one.getName().equals("pageNo")));
+    }
+
     public boolean isOutsideContext() {
         return outsideContext;
     }

@@ -32,7 +32,8 @@ final class CatalogReader implements RegistryReader {
     /**
      * @param alsoNamespaces namespaces to read even if the server lists no service in them
      * @param trustsCount whether a 3.x is spared one call for each persistent client if its count
-     *     of services adds up. That count can be 15 s old
+     *     of services adds up. That count can be 15 s old. Earlier releases are then spared the
+     *     list of namespaces if they name their services
      */
     CatalogReader(
             LiveServer server,
@@ -70,14 +71,15 @@ final class CatalogReader implements RegistryReader {
         Namespaces console = new Namespaces(server, kind);
         if (names.isPresent()) {
             namespaces.addAll(names.get().keySet());
-            console.idsIfAvailable().ifPresent(namespaces::addAll);
+            // the console counts the configs of each namespace, which can take seconds
+            if (!trustsCount) {
+                console.idsIfAvailable().ifPresent(namespaces::addAll);
+            }
             names.get().forEach((namespace, its) -> addGrouped(namespace, its, keys));
         } else {
             console.ids().ifPresent(namespaces::addAll);
         }
-        for (String namespace : namespaces) {
-            keys.addAll(catalog.services(namespace));
-        }
+        Parallel.map(namespaces, parallel, catalog::services).forEach(keys::addAll);
         if (names.isEmpty() && !kind.isV3()) {
             compareWithMetrics(keys.size());
         }

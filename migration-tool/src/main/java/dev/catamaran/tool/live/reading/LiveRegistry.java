@@ -30,7 +30,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 
 /** A live server's records: read whole, and written one by one. */
 public final class LiveRegistry implements AutoCloseable {
@@ -79,27 +78,32 @@ public final class LiveRegistry implements AutoCloseable {
         return whole(survey(progress));
     }
 
-    /**
-     * The same for some services, and hands over their ephemeral instances, also disabled and
-     * unhealthy ones.
-     */
+    /** The same for some services. One that the server does not have is left out. */
+    public RegistryTable read(Collection<ServiceKey> services) throws IOException {
+        return whole(scan(services));
+    }
+
+    /** The same, and hands over their ephemeral instances, also disabled and unhealthy ones. */
     public RegistryTable readWithEphemeral(
-            Predicate<ServiceKey> wanted, Consumer<InstanceRecord> ephemeral) throws IOException {
-        Gaps gaps = new Gaps();
-        RegistryScan records = new RegistryScan(reader(gaps, true), gaps, parallel);
-        records.read(wanted, "", Progress.SILENT);
+            Collection<ServiceKey> services, Consumer<InstanceRecord> ephemeral)
+            throws IOException {
+        RegistryScan records = scan(services);
         List<InstanceRecord> instances =
                 records.hasEphemeralInstances()
                         ? records.instances()
-                        : Parallel.map(
-                                        serviceKeys().stream().filter(wanted).toList(),
-                                        parallel,
-                                        new Catalog(server::call, kind)::read)
+                        : Parallel.map(services, parallel, new Catalog(server::call, kind)::read)
                                 .stream()
                                 .flatMap(service -> service.instances().stream())
                                 .toList();
         instances.stream().filter(InstanceRecord::ephemeral).forEach(ephemeral);
         return whole(records);
+    }
+
+    private RegistryScan scan(Collection<ServiceKey> services) throws IOException {
+        Gaps gaps = new Gaps();
+        RegistryScan scan = new RegistryScan(reader(gaps, true), gaps, parallel);
+        scan.read(services, "", Progress.SILENT);
+        return scan;
     }
 
     private static RegistryTable whole(RegistryScan scan) throws IOException {

@@ -21,7 +21,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Predicate;
 
 /** One reading of all services of a server, with the cross-checks that show it to be complete. */
 final class RegistryScan {
@@ -48,12 +47,11 @@ final class RegistryScan {
 
     /** Reads every service. One that cannot be read is noted and does not hide the others. */
     void readAll(String what, Progress progress) throws IOException {
-        read(key -> true, what, progress);
+        read(reader.services(), what, progress);
     }
 
     /** The same for some services. */
-    void read(Predicate<ServiceKey> wanted, String what, Progress progress) throws IOException {
-        Collection<ServiceKey> keys = reader.services().stream().filter(wanted).toList();
+    void read(Collection<ServiceKey> keys, String what, Progress progress) throws IOException {
         progress.begins(what, keys.size());
         try {
             read(keys, progress);

@@ -31,7 +31,7 @@ import java.util.function.Consumer;
 /** Starts three servers of the old Nacos on this machine, and lets the driver upgrade them. */
 public final class UpgradeRehearsal {
 
-    private static final int NODES = 3;
+    public static final int NODES = 3;
 
     /** The admin that the schema file of Nacos 1.x creates. */
     private static final Credentials ADMIN = new Credentials("nacos", "nacos");
@@ -122,7 +122,8 @@ public final class UpgradeRehearsal {
                             Worker.here().host(),
                             Set.of(),
                             step -> false,
-                            false));
+                            false),
+                    "");
         }
     }
 

@@ -221,6 +221,16 @@ public record AccessLog(List<LoggedCall> calls, List<String> gaps, Duration cove
                 .toList();
     }
 
+    /** Nacos lists the address that a client reports, and a client anywhere may report loopback. */
+    public boolean confirmsAddressOf(Client client) {
+        return !client.address().startsWith("127.")
+                || calls.stream()
+                        .anyMatch(
+                                call ->
+                                        call.isOfOldSdk()
+                                                && call.address().equals(client.address()));
+    }
+
     public AccessLog without(List<LoggedCall> some) {
         Set<LoggedCall> left = Set.copyOf(some);
         return new AccessLog(

@@ -30,6 +30,9 @@ public record LoggedCall(
         String userAgent,
         Optional<Instant> lastSeen,
         long count) {
+    /** The parameter that stands for the token or password in the URL of a script's read. */
+    static final String WITH_LOGIN = "withLogin";
+
     private static final int CALLERS_NAMED = 5;
 
     /** The namespace as the caller spelled it; empty if the URL names none. */

@@ -11,18 +11,28 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** The logged reads that a trial server must answer as the running server does. */
-public record ReadSample(List<Read> reads) {
+/**
+ * The logged reads that a trial server must answer as the running server does.
+ *
+ * @param accepted the findings that the operator accepts, each of which excuses what it has named
+ */
+public record ReadSample(List<Read> reads, Set<String> accepted) {
+
+    public ReadSample(List<Read> reads) {
+        this(reads, Set.of());
+    }
+
     static final int LIMIT = 150;
 
     /**
      * A request, and its callers in words.
      *
      * @param fieldReaders those of them that may read any field of the answer; empty for none
+     * @param loggedIn whether all of them are known to send credentials
      */
-    public record Read(ReadRequest request, String callers, String fieldReaders) {
+    public record Read(ReadRequest request, String callers, String fieldReaders, boolean loggedIn) {
         public Read(ReadRequest request, String callers) {
-            this(request, callers, "");
+            this(request, callers, "", true);
         }
     }
 
@@ -59,13 +69,19 @@ public record ReadSample(List<Read> reads) {
                             new Read(
                                     request,
                                     "called by " + LoggedCall.describeCallers(same),
-                                    LoggedCall.describeCallers(readers)));
+                                    LoggedCall.describeCallers(readers),
+                                    same.stream().allMatch(ReadSample::hasLogin)));
         }
         return new ReadSample(rounds.values().stream().flatMap(List::stream).limit(LIMIT).toList());
     }
 
+    private static boolean hasLogin(LoggedCall call) {
+        return call.parameters().containsKey(LoggedCall.WITH_LOGIN);
+    }
+
     private static ReadRequest request(LoggedCall call) {
         Map<String, String> parameters = new TreeMap<>(call.parameters());
+        parameters.remove(LoggedCall.WITH_LOGIN);
         parameters.replace(ReadRequest.SUBSCRIBER, call.userAgent());
         return new ReadRequest(call.path(), parameters);
     }

@@ -103,7 +103,9 @@ public final class StoreCheck {
     private CheckResult unlessAccepted(String key, List<Finding> findings) {
         return accepted.contains(key)
                 ? CheckResult.ofNotes(
-                        findings.stream().map(one -> "Accepted: " + one.evidence()).toList())
+                        findings.stream()
+                                .map(one -> CheckResult.ACCEPTED + one.evidence())
+                                .toList())
                 : CheckResult.of(findings);
     }
 }

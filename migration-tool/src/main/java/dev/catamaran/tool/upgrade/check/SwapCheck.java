@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Checks whether the target can directly take over what the servers hold.
@@ -77,7 +78,7 @@ record SwapCheck(Observer observer, Duration limit, Set<String> accepted) {
             notes.add(
                     CheckResult.CALLERS
                             + "The console moves to its own port, 8080 unless nacos.console.port is"
-                            + " set. Allow that in your firewall.");
+                            + " set. Its users need that port in your firewall.");
             known.extensions()
                     .database()
                     .ifPresent(
@@ -87,16 +88,23 @@ record SwapCheck(Observer observer, Duration limit, Set<String> accepted) {
                                                     + "Nacos 3.x copies the configs of the default namespace to the ID public. The driver runs no SQL on %s, so their earlier history and their tags stay in the database, but the console does not show them."
                                                             .formatted(database)));
         }
+        if (Trait.IMPORTS_ONLY_NEW_EXPORTS.test(target)
+                && !cluster.nodes().get(0).runsRelease(Trait.IMPORTS_ONLY_NEW_EXPORTS)) {
+            notes.add(
+                    CheckResult.CALLERS
+                            + "Nacos %s imports only config exports that have a .metadata.yml. To keep a zip of the older format usable, import it into a spare namespace now, and export that with exportV2=true."
+                                    .formatted(target));
+        }
         if (Trait.SKIPS_UNSAFE_HTTP_CHECKS.test(target)) {
             Set<String> probed =
                     inventory.records().entries().values().stream()
-                            .filter(SwapCheck::hasHttpCheck)
+                            .filter(SwapCheck::hasUnusualHttpCheck)
                             .map(entry -> entry.key().text())
                             .collect(Collectors.toSet());
             if (!probed.isEmpty()) {
                 notes.add(
                         CheckResult.CALLERS
-                                + "Nacos %s skips HTTP health checks whose path or headers it does not allow, and the health then never changes. Read its release notes for %s."
+                                + "Nacos %s skips HTTP health checks whose path or headers it does not allow, and the health then never changes. Give these services a plain path and plain headers: %s."
                                         .formatted(target, Baseline.some(probed)));
             }
         }
@@ -182,8 +190,17 @@ record SwapCheck(Observer observer, Duration limit, Set<String> accepted) {
         return new Finding("", "records-unfit", evidence, remedy).when(!unfit.isEmpty());
     }
 
-    private static boolean hasHttpCheck(ServiceEntry entry) {
+    private static boolean hasUnusualHttpCheck(ServiceEntry entry) {
         return entry.clusters().values().stream()
-                .anyMatch(one -> one.checker() instanceof HealthChecker.Http);
+                .anyMatch(
+                        one -> one.checker() instanceof HealthChecker.Http http && !isPlain(http));
+    }
+
+    /** Whether a check has a path without a host or fragment, and only ordinary headers. */
+    static boolean isPlain(HealthChecker.Http check) {
+        String header = "(?!(?i:content-length|transfer-encoding):)[\\w-]+:[^|\\p{Cntrl}]*";
+        return check.path().matches("(?!//)(/|[\\w.-]*(/|$))([\\w./?&=:,;+~*-]|%\\p{XDigit}{2})*")
+                && Stream.of(check.headers().split("\\|", -1))
+                        .allMatch(one -> one.isEmpty() || one.matches(header));
     }
 }

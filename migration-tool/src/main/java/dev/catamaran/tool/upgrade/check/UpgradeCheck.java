@@ -69,6 +69,14 @@ public record UpgradeCheck(
      */
     public CheckResult run(Set<String> accepted) throws StepFailedException, InterruptedException {
         Duration limit = Collections.min(List.of(LIMIT, observer.file().times().gate()));
+        // without a login, every other finding would only be a symptom
+        Optional<String> refusal = observer.cluster().logins().refusal(observer.addresses().get(0));
+        if (refusal.isPresent()) {
+            String remedy =
+                    "set CATAMARAN_FROM_USER and CATAMARAN_FROM_PASSWORD to an administrator's name"
+                            + " and password";
+            return CheckResult.of(new Finding("", "login", refusal.get(), remedy));
+        }
         List<Finding> findings = new ArrayList<>();
         List<ClusterState> states = new ArrayList<>();
         Observer.Check health =
@@ -77,8 +85,7 @@ public record UpgradeCheck(
                     return states.get(0).unready(Step.ANY);
                 };
         for (String problem : observer.poll("a healthy cluster", limit, health)) {
-            String remedy =
-                    "correct the file or the credentials, or repair what catamaran doctor reports";
+            String remedy = "correct the file, or repair what catamaran doctor reports";
             findings.add(new Finding("", "cluster-unhealthy", problem, remedy));
         }
         ClusterState cluster = states.get(0);
@@ -147,7 +154,9 @@ public record UpgradeCheck(
                                 accessLog.identify(
                                         observer.cluster().clients(observer.file().addresses()),
                                         providers));
-                result = result.and(describe(listed.get())).withNotes(unfiltered(listed.get()));
+                result =
+                        result.and(describe(listed.get()))
+                                .withNotes(unfiltered(listed.get(), accessLog));
             } catch (IOException e) {
                 String note = "the clients, which cannot be listed: " + e.getMessage();
                 result = result.withNotes(List.of(CheckResult.NOT_COMPARED + note));
@@ -374,10 +383,12 @@ public record UpgradeCheck(
     }
 
     /** The packet filter must admit a server's peers, and knows them only by their addresses. */
-    private List<String> unfiltered(List<Client> clients) throws InterruptedException {
+    private List<String> unfiltered(List<Client> clients, AccessLog log)
+            throws InterruptedException {
         List<Client> local =
                 clients.stream()
                         .filter(client -> !client.grpc() && client.runsBeside(observer.addresses()))
+                        .filter(log::confirmsAddressOf)
                         .toList();
         String note =
                 "Clients on a server's own machine pass its packet filter, and can get incomplete"

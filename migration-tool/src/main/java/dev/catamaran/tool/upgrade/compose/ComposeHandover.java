@@ -45,6 +45,12 @@ record ComposeHandover(DockerEngine engine, Workspace workspace, Containers cont
                 new ArrayList<>(
                         secretsInGit(workspace.sources().get(0).resolveSibling(".env")).stream()
                                 .toList());
+        String version =
+                engine.ask(DockerEngine.join(workspace.project(List.of()), "version", "--short"));
+        if (compose.services().values().stream()
+                .anyMatch(one -> model.service(one).has("depends_on"))) {
+            hashesDependencies(version).ifPresent(all::add);
+        }
         boolean differs = false;
         for (Map.Entry<String, String> node : compose.services().entrySet()) {
             String service = node.getValue();
@@ -62,6 +68,21 @@ record ComposeHandover(DockerEngine engine, Workspace workspace, Containers cont
             all.addAll(findings.all());
         }
         return new Result(all, List.of(), differs);
+    }
+
+    /** Such a Compose takes a container that {@code up --no-deps} has made for an outdated one. */
+    static Optional<Finding> hashesDependencies(String version) {
+        return new Finding(
+                        "",
+                        "compose-version",
+                        "Compose %s counts depends_on as part of a container's definition, so a later docker compose up would restart all servers at once"
+                                .formatted(version.strip()),
+                        "install Compose 2.29.3 or later, or remove depends_on from the Nacos"
+                                + " services")
+                .when(
+                        version.strip()
+                                .matches(
+                                        "v?(1\\..*|2\\.((1?\\d|2[0-8])\\..*|29\\.[0-2](\\D.*)?))"));
     }
 
     /** The handover has the operator append secrets to this file, outside the driver's folder. */

@@ -28,9 +28,11 @@ import dev.catamaran.tool.upgrade.task.Run;
 import dev.catamaran.tool.upgrade.task.Task;
 import dev.catamaran.tool.upgrade.watch.Event;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
 
 /** Takes the steps of a job one after the other, each followed by its gate. */
@@ -58,8 +60,14 @@ public final class Driver {
      * The end of a run.
      *
      * @param message why, where the outcome does not say it
+     * @param down the servers that did not answer after the run
      */
-    public record Result(Outcome outcome, String message, JobProgress progress) {}
+    public record Result(Outcome outcome, String message, JobProgress progress, List<String> down) {
+
+        public Result(Outcome outcome, String message, JobProgress progress) {
+            this(outcome, message, progress, List.of());
+        }
+    }
 
     private final Observer observer;
     private final UpgradeFile file;
@@ -104,14 +112,15 @@ public final class Driver {
     /** Runs until the job ends or stops; however it stops, its holds are released. */
     public Result run() {
         Result result = runSteps();
-        if (result.outcome() != Outcome.FAILED && result.outcome() != Outcome.UNDONE) {
-            return result;
-        }
         StringBuilder message = new StringBuilder(result.message());
-        job.bootProblems().stream()
-                .filter(problem -> !result.message().contains(problem))
-                .forEach(problem -> message.append('\n').append(problem));
-        return new Result(result.outcome(), message.toString(), result.progress());
+        if (result.outcome() == Outcome.FAILED || result.outcome() == Outcome.UNDONE) {
+            job.bootProblems().stream()
+                    .filter(problem -> !result.message().contains(problem))
+                    .forEach(problem -> message.append('\n').append(problem));
+        }
+        // the last gate of a job that has ended has just read every server
+        List<String> down = result.progress().current().isEmpty() ? List.of() : observer.down();
+        return new Result(result.outcome(), message.toString(), result.progress(), down);
     }
 
     private Result runSteps() {
@@ -143,6 +152,10 @@ public final class Driver {
             }
             return new Result(outcome, "", job.progress());
         } catch (StepFailedException e) {
+            if (Thread.currentThread().isInterrupted()) {
+                // the interrupt has caused the failure, which is no reason for an undo
+                return interrupted("");
+            }
             String cause = String.valueOf(e.getMessage());
             return undoesHarm()
                             && !(e instanceof StepFailedException.UndoWouldNotHelp)
@@ -154,15 +167,28 @@ public final class Driver {
                     ? undo(cause)
                     : stop(Outcome.FAILED, cause);
         } catch (IOException e) {
-            return stop(Outcome.FAILED, String.valueOf(e.getMessage()));
+            return Thread.currentThread().isInterrupted()
+                    ? interrupted("")
+                    : stop(Outcome.FAILED, String.valueOf(e.getMessage()));
         } catch (InterruptedException e) {
             return interrupted("");
-        } catch (RuntimeException bug) {
-            stop(Outcome.FAILED, bug.toString());
-            throw bug;
+        } catch (RuntimeException e) {
+            return stopAfter(e);
         } finally {
             watcher.close();
         }
+    }
+
+    /** Libraries report an interrupt or a full disk by unchecked exceptions. Any other is a bug. */
+    private Result stopAfter(RuntimeException failure) {
+        if (Thread.currentThread().isInterrupted() || failure instanceof CancellationException) {
+            return interrupted("");
+        } else if (failure instanceof UncheckedIOException
+                && failure.getCause() instanceof IOException cause) {
+            return stop(Outcome.FAILED, String.valueOf(cause.getMessage()));
+        }
+        stop(Outcome.FAILED, failure.toString());
+        throw failure;
     }
 
     private void takeLock() throws StepFailedException, InterruptedException {
@@ -198,6 +224,7 @@ public final class Driver {
             job.set(Mark.UNDOING, cause);
             job.share();
             context.drain().finish();
+            String ownOutage = Outage.describe(job);
             String undone;
             try {
                 undone = takeBack(job.step());
@@ -207,19 +234,24 @@ public final class Driver {
                 return stop(Outcome.FAILED, cause + "\n" + refusal.getMessage());
             }
             timeline.record(Event.Kind.UNDO, undone);
-            StepResult failure = result(job.step(), cause + Outage.describe(job));
+            StepResult failure = result(job.step(), cause + ownOutage + Outage.describe(job));
             // the step will begin anew, with another baseline
             job.update(progress -> progress.withFailure(failure).withMarks(Map::clear));
             job.share();
             endRun();
             return new Result(Outcome.UNDONE, cause + "\n" + undone, job.progress());
         } catch (StepFailedException | IOException e) {
+            if (Thread.currentThread().isInterrupted()) {
+                return interrupted(cause + "\n");
+            }
             return stop(
                     Outcome.FAILED,
                     "%s\nThe undo failed too, and the next run resumes the undo: %s"
                             .formatted(cause, e.getMessage()));
         } catch (InterruptedException e) {
             return interrupted(cause + "\n");
+        } catch (RuntimeException e) {
+            return stopAfter(e);
         }
     }
 
@@ -242,6 +274,7 @@ public final class Driver {
             Step step = steps.get(i);
             String position = "[%d/%d] ".formatted(i + 1, steps.size());
             observer.log().accept(position + step.name() + ": " + step.title());
+            long announcedMs = observer.nowMs();
             takeLock();
             // the cluster may take no write until the inherited restart has ended
             if (!mustTakeLock || !run.isInRestart()) {
@@ -283,7 +316,7 @@ public final class Driver {
             if (job.progress().current().isPresent()) {
                 job.share();
             }
-            long seconds = (result.endedMs() - result.beganMs()) / 1000;
+            long seconds = (observer.nowMs() - announcedMs) / 1000;
             observer.say("done in %d s: %s".formatted(seconds, result.summary()));
         }
         if (job.progress().current().isPresent()) {
@@ -333,21 +366,13 @@ public final class Driver {
             message += "\n" + problem;
         }
         interrupted |= Thread.interrupted();
-        try {
-            if (step.isPresent()) {
-                String action =
-                        job.mark(Mark.ACTION).map("\nThe last action was "::concat).orElse("");
-                StepResult failure = result(step.get(), message + Outage.describe(job) + action);
-                job.update(progress -> progress.withFailure(failure));
-                if (!interrupted) {
-                    job.clear(Mark.SOAKING_SINCE);
-                }
-            }
-        } catch (IOException e) {
-            observer.say("the journal did not take this failure: " + e.getMessage());
+        JobProgress stopped = step.isPresent() ? withStop(step.get(), message) : job.progress();
+        if (!interrupted) {
+            stopped = stopped.withMarks(marks -> marks.remove(Mark.SOAKING_SINCE.key()));
         }
+        save(stopped);
         if (interrupted) {
-            return new Result(Outcome.INTERRUPTED, message, job.progress());
+            return new Result(Outcome.INTERRUPTED, message, stopped);
         }
         if (step.map(Step::kind).equals(Optional.of(Step.Kind.PREFLIGHT))
                 && job.progress().holds().isEmpty()) {
@@ -360,8 +385,30 @@ public final class Driver {
                     message += "\nThe lock may remain, so the next job may need --take-over";
                 }
             }
-            return new Result(Outcome.REFUSED, message, job.progress());
+            return new Result(Outcome.REFUSED, message, stopped);
         }
-        return new Result(outcome, message, job.progress());
+        return new Result(outcome, message, stopped);
+    }
+
+    /** The holds have been released, so an outage ends here if a server is ready. */
+    private JobProgress withStop(Step step, String message) {
+        JobProgress progress = job.progress();
+        String outage = Outage.describe(job);
+        if (Outage.isOpen(progress)
+                && !observer.state().where(node -> node.problems().isEmpty()).isEmpty()) {
+            outage = Outage.describe(Outage.seconds(progress, observer.nowMs()));
+            progress = progress.withMarks(marks -> marks.remove(Mark.STOPPED_AT.key()));
+            timeline.record(Event.Kind.OUTAGE_ENDED, "");
+        }
+        String action = job.mark(Mark.ACTION).map("\nThe last action was "::concat).orElse("");
+        return progress.withFailure(result(step, message + outage + action));
+    }
+
+    private void save(JobProgress stopped) {
+        try {
+            job.update(any -> stopped);
+        } catch (IOException e) {
+            observer.say("the journal did not take this failure: " + e.getMessage());
+        }
     }
 }

@@ -2,6 +2,8 @@ package dev.catamaran.tool.upgrade.gate;
 
 import dev.catamaran.registry.records.InstanceKey;
 import dev.catamaran.registry.records.InstanceRecord;
+import dev.catamaran.registry.records.ServiceKey;
+import dev.catamaran.tool.live.Parallel;
 import dev.catamaran.tool.upgrade.job.RunningJob;
 import dev.catamaran.tool.upgrade.job.Saved;
 import dev.catamaran.tool.upgrade.observer.Observer;
@@ -17,6 +19,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -164,7 +167,11 @@ public record EditGate(Observer observer, RunningJob job, Set<String> accepted) 
      * of health only in memory.
      */
     public void restoreHealth() throws IOException, StepFailedException, InterruptedException {
-        restoreHealth(any -> true);
+        restoreHealth(
+                any -> true,
+                services ->
+                        observer.cluster()
+                                .recordsInOutage(observer.addresses(), Optional.of(services)));
     }
 
     /**
@@ -181,21 +188,22 @@ public record EditGate(Observer observer, RunningJob job, Set<String> accepted) 
                             observer.retry(
                                     "the probes of " + node,
                                     () -> job.inspector().healthCheckLog(node)));
-            restoreHealth(log::hasChanged);
+            restoreHealth(
+                    log::hasChanged,
+                    services -> observer.cluster().inventories(observer.addresses(), services));
         }
     }
 
-    private void restoreHealth(Predicate<InstanceRecord> wanted)
+    private void restoreHealth(
+            Predicate<InstanceRecord> wanted,
+            Parallel.Request<Set<ServiceKey>, Map<String, Inventory>> reader)
             throws IOException, StepFailedException, InterruptedException {
         Edits saved = job.store().baseline().edits();
         Set<InstanceKey> restored = new HashSet<>();
         Observer.Check same =
                 () -> {
                     Map<InstanceKey, InstanceRecord> changed = new TreeMap<>();
-                    for (Inventory node :
-                            observer.cluster()
-                                    .inventories(observer.addresses(), saved.servicesWithHealth())
-                                    .values()) {
+                    for (Inventory node : reader.ask(saved.servicesWithHealth()).values()) {
                         saved.healthToRestoreAt(node).stream()
                                 .filter(wanted)
                                 .forEach(one -> changed.put(one.key(), one));

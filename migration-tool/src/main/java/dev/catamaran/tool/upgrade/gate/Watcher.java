@@ -74,6 +74,11 @@ public final class Watcher {
         return alarm;
     }
 
+    /** Adds an event without a text to the timeline. */
+    public void record(Event.Kind kind) {
+        timeline.record(kind, "");
+    }
+
     public EditMonitor edits() {
         return edits;
     }

@@ -355,17 +355,24 @@ final class HostFindings {
                     "correct java, or write %s/java to have the driver copy one"
                             .formatted(host.dir()));
         }
-        int neededMb =
-                (facts.text("stamp-catamaran").isEmpty() ? INSTALL_MB : 0)
-                        + 2 * facts.number("data-mb");
-        if (facts.number("free-mb") < neededMb) {
-            add(
-                    "disk",
-                    "%d MB are free for %s; programs and backups need %d"
-                            .formatted(facts.number("free-mb"), host.dir(), neededMb),
-                    "free some space, or name another dir");
-        }
+        ofDisk(host, facts, 0).ifPresent(findings::add);
         return findings;
+    }
+
+    /**
+     * Whether the disk lacks room. Data counts three times: for the backup, for the copy that the
+     * target gets, and for the trial, which writes a file for every config.
+     *
+     * @param dumpMb the size of the database's dump, if this host gets it
+     */
+    static Optional<Finding> ofDisk(Host host, Facts facts, int dumpMb) {
+        int programsMb = facts.text("stamp-catamaran").isEmpty() ? INSTALL_MB : 0;
+        int neededMb = programsMb + 3 * facts.number("data-mb") + dumpMb;
+        String evidence =
+                "%d MB are free for %s; the programs, the backups, the trial and any dump of the database need %d"
+                        .formatted(facts.number("free-mb"), host.dir(), neededMb);
+        return new Finding(host.address(), "disk", evidence, "free some space, or name another dir")
+                .when(facts.number("free-mb") < neededMb);
     }
 
     static boolean copiesJava(Host host) {

@@ -174,7 +174,7 @@ record HostsCheck(
                     HostFindings.ofStore(node.host(), facts, derby).ifPresent(findings::add);
                 }
                 if (!derby && settings.get().extensions().database().isEmpty()) {
-                    database = checkDatabase(node, releases.get(0));
+                    database = checkDatabase(node, facts, releases.get(0));
                 }
             }
         } catch (IOException e) {
@@ -201,12 +201,16 @@ record HostsCheck(
     }
 
     /** One node at a time, since all try their rights in the same database. */
-    private synchronized CheckResult checkDatabase(RemoteHost node, String target)
+    private synchronized CheckResult checkDatabase(RemoteHost node, Facts facts, String target)
             throws IOException, InterruptedException {
 
         String to = "--to=" + NacosReleases.schemaVersion(NacosReleases.version(target));
         Output answer = node.ask("schema", "check", "--json", to, "--digests");
-        return SchemaAnswer.of(node.host().address(), answer);
+        int dumpMb = node.equals(nodes.get(0)) ? SchemaAnswer.dumpMb(answer) : 0;
+        return SchemaAnswer.of(node.host().address(), answer)
+                .and(
+                        CheckResult.of(
+                                HostFindings.ofDisk(node.host(), facts, dumpMb).stream().toList()));
     }
 
     static Finding unreachable(String address, String destination, Output output) {

@@ -297,6 +297,13 @@ public final class HostsPlatform implements ServerControl {
     }
 
     @Override
+    public void stageRelease(Request request) throws StepFailedException, InterruptedException {
+        if (hosts.inPlace()) {
+            act(request, "stage-release", name(request, ServerRole.NEW));
+        }
+    }
+
+    @Override
     public void stop(Request request, ServerRole server)
             throws StepFailedException, InterruptedException {
         act(request, request.command().key(), name(request, server));

@@ -19,8 +19,14 @@ import java.util.stream.Stream;
 /** Checks the distribution to upgrade to, before it is copied anywhere. */
 final class Nacos2Archive {
 
-    /** Reading an archive takes seconds, and a run asks for its release several times. */
-    private static final Map<String, Optional<MemberVersion>> RELEASES = new ConcurrentHashMap<>();
+    /** What a run asks of an archive. */
+    private record Contents(
+            SoftwareArchive archive,
+            Optional<MemberVersion> version,
+            List<String> builtInPlugins) {}
+
+    /** Reading an archive takes seconds, and a run asks for it several times. */
+    private static final Map<String, Contents> READ = new ConcurrentHashMap<>();
 
     private Nacos2Archive() {}
 
@@ -32,19 +38,7 @@ final class Nacos2Archive {
     static Optional<String> release(Path archive, boolean staged, List<Finding> findings) {
         String fault;
         try {
-            String key =
-                    Files.isRegularFile(archive)
-                            ? "%s %s %d"
-                                    .formatted(
-                                            archive.toAbsolutePath(),
-                                            Files.getLastModifiedTime(archive),
-                                            Files.size(archive))
-                            : "";
-            Optional<MemberVersion> version = RELEASES.get(key);
-            if (version == null || key.isEmpty()) {
-                version = readJar(open(archive), ServerJar::read).map(ServerJar::version);
-                RELEASES.put(key, version);
-            }
+            Optional<MemberVersion> version = read(archive).version();
             if (version.filter(one -> !staged || UpgradePolicy.canFollowMember(one)).isPresent()) {
                 return version.map(MemberVersion::text);
             }
@@ -68,22 +62,40 @@ final class Nacos2Archive {
         return Optional.empty();
     }
 
-    static SoftwareArchive open(Path archive) throws SoftwareArchive.UnusableException {
-        return SoftwareArchive.open(archive, ServerJar.PATH);
+    static SoftwareArchive open(Path archive) throws IOException {
+        return read(archive).archive();
     }
 
-    private interface JarReader<T> {
-        T read(Path jar) throws IOException;
+    /** A folder has no time that tells a change, and is quick to read. */
+    private static Contents read(Path archive) throws IOException {
+        if (!Files.isRegularFile(archive)) {
+            return readAnew(archive);
+        }
+        String key =
+                "%s %s %d"
+                        .formatted(
+                                archive.toAbsolutePath(),
+                                Files.getLastModifiedTime(archive),
+                                Files.size(archive));
+        Contents contents = READ.get(key);
+        if (contents == null) {
+            contents = readAnew(archive);
+            READ.put(key, contents);
+        }
+        return contents;
     }
 
-    private static <T> T readJar(SoftwareArchive archive, JarReader<T> reader) throws IOException {
+    private static Contents readAnew(Path source) throws IOException {
+        SoftwareArchive archive = SoftwareArchive.open(source, ServerJar.PATH);
         Path jar = Files.createTempFile("catamaran-nacos2", ".jar");
         try {
             archive.read(
                     ServerJar.PATH,
                     (entry, content) ->
                             Files.copy(content, jar, StandardCopyOption.REPLACE_EXISTING));
-            return reader.read(jar);
+            Optional<MemberVersion> version = ServerJar.read(jar).map(ServerJar::version);
+            return new Contents(
+                    archive, version, version.isEmpty() ? List.of() : Plugins.inJar(jar));
         } finally {
             Files.deleteIfExists(jar);
         }
@@ -102,10 +114,10 @@ final class Nacos2Archive {
 
     /** The jars in its folder {@code plugins}, and the plugins in its server's jar. */
     static List<String> plugins(Path archive) throws IOException {
-        SoftwareArchive opened = open(archive);
+        Contents contents = read(archive);
         return Stream.concat(
-                        opened.entries().keySet().stream().filter(Plugins::isLoaded),
-                        readJar(opened, Plugins::inJar).stream())
+                        contents.archive().entries().keySet().stream().filter(Plugins::isLoaded),
+                        contents.builtInPlugins().stream())
                 .toList();
     }
 }

@@ -103,7 +103,7 @@ public final class CallerImpact {
         Predicate<Finding> isAccepted = one -> accepted.contains(one.check());
         findings.stream()
                 .filter(isAccepted)
-                .forEach(one -> notes.add("You have accepted that " + one.evidence() + "."));
+                .forEach(one -> notes.add(CheckResult.ACCEPTED + one.evidence() + "."));
         return CheckResult.of(withOneCutoff(findings.stream().filter(isAccepted.negate()).toList()))
                 .and(others)
                 .withNotes(notes.stream().map(CheckResult.CALLERS::concat).toList());
@@ -197,12 +197,19 @@ public final class CallerImpact {
                 || BehaviorChange.ALL.stream()
                         .filter(change -> accepted.contains(change.name()))
                         .anyMatch(change -> change.calls().matcher(call.text()).find())
-                || (accepted.contains(RouteImpact.REMOVED)
-                        && GeneratedDifferences.isEverRemoved(route))
-                || (accepted.contains(RouteImpact.FIELDS)
-                        && GeneratedDifferences.knowsFieldsOf(route))
                 || (accepted.contains(NamespaceImpact.CHANGED)
                         && NamespaceImpact.ALIASES.contains(call.namespace()));
+    }
+
+    /** Whether the operator has accepted that a target lacks this route. */
+    public static boolean mayBeRemoved(String route, Set<String> accepted) {
+        return accepted.contains(RouteImpact.REMOVED) && GeneratedDifferences.isEverRemoved(route);
+    }
+
+    /** Whether the operator has accepted that a target changes this field of a route's answer. */
+    public static boolean mayBeChanged(String route, String field, Set<String> accepted) {
+        return accepted.contains(RouteImpact.FIELDS)
+                && GeneratedDifferences.knowsField(route, field);
     }
 
     static String route(LoggedCall call) {

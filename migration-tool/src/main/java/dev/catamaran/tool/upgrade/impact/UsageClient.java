@@ -12,6 +12,9 @@ public interface UsageClient {
 
     boolean requiresLogin(String address) throws IOException;
 
+    /** Whether a server has the v1 API, by itself or by a plugin. */
+    boolean servesOldApi(String address) throws IOException;
+
     /** A server's page for Prometheus; empty if it does not expose one. */
     String metrics(String address) throws IOException;
 

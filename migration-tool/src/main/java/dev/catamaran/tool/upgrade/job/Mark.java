@@ -64,6 +64,8 @@ public enum Mark {
     STOPPED_AT("stopped at", Scope.ACTIONS),
     /** The seconds until a server served again. */
     OUTAGE("outage", Scope.ACTIONS),
+    /** The server came up between two runs, so the outage may have been shorter. */
+    OUTAGE_UNWATCHED("outage unwatched", Scope.ACTIONS),
     /** The outage has ended, but the weights and offline flags are not yet restored. */
     EDITS_PENDING("edits pending", Scope.ACTIONS),
     /** A single server's records were read through its API before its stop. */

@@ -10,6 +10,7 @@ import dev.catamaran.tool.upgrade.kubernetes.api.Kind;
 import dev.catamaran.tool.upgrade.kubernetes.api.ObjectNames;
 import dev.catamaran.tool.upgrade.process.Resources;
 import dev.catamaran.tool.upgrade.settings.StoredVariables;
+import dev.catamaran.tool.upgrade.traffic.Bash;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -293,7 +294,19 @@ final class FinalFiles {
                     component(before, after, services));
             files.put(FOLDER + "/helm/values.yaml", values(Json.text(after.nacos(), "/image")));
             files.put(FOLDER + "/helm/plugin.yaml", Resources.text("kubernetes/helm-plugin.yaml"));
-            files.put(FOLDER + "/helm/post-render.sh", Resources.text("kubernetes/post-render.sh"));
+            files.put(
+                    FOLDER + "/helm/post-render.sh",
+                    Resources.text("kubernetes/post-render.sh")
+                            .replace(
+                                    "kind=KIND name=NAME namespace=NAMESPACE",
+                                    "kind=%s name=%s namespace=%s"
+                                            .formatted(
+                                                    after.kind().title,
+                                                    Bash.quoted(after.name()),
+                                                    Bash.quoted(
+                                                            Json.text(
+                                                                    after.json(),
+                                                                    "/metadata/namespace")))));
             return files;
         }
 
@@ -318,6 +331,12 @@ final class FinalFiles {
             ObjectNode workload = changes(before, after.template());
             workload.withObject("/metadata/annotations")
                     .put(RolloutHold.APPLIED, PodTemplates.digest(after.template()));
+            // a declared value would end the hold at the first apply
+            RolloutHold.declaredField(before)
+                    .ifPresent(
+                            field ->
+                                    workload.withObject(field.head())
+                                            .putNull(field.last().getMatchingProperty()));
             addPatch(patches, workload);
             for (JsonNode service : services) {
                 ObjectNode patch = Kind.SERVICE.named(Json.name(service));

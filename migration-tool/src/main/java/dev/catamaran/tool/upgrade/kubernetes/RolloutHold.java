@@ -5,7 +5,10 @@ import static dev.catamaran.tool.upgrade.kubernetes.Workload.add;
 import dev.catamaran.tool.upgrade.kubernetes.api.Json;
 import java.io.IOException;
 import java.util.Map;
+import java.util.Optional;
+import tools.jackson.core.JsonPointer;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -23,6 +26,27 @@ record RolloutHold(ApiClient api, Waiter waiter, Workload workload) {
     static final String APPLIED = "catamaran/applied";
 
     private static final String PATH = "/metadata/annotations/" + OPEN.replace("/", "~1");
+
+    private static final String LAST_APPLIED =
+            "/metadata/annotations/kubectl.kubernetes.io~1last-applied-configuration";
+
+    /** The field that holds this kind of workload. */
+    static JsonPointer field(Workload workload) {
+        return JsonPointer.compile(
+                workload.isDeployment()
+                        ? "/spec/paused"
+                        : "/spec/updateStrategy/rollingUpdate/partition");
+    }
+
+    /** That field, if the manifest that kubectl has applied last declares it. */
+    static Optional<JsonPointer> declaredField(Workload workload) {
+        return Optional.of(field(workload))
+                .filter(field -> !lastApplied(workload).at(field).isMissingNode());
+    }
+
+    private static JsonNode lastApplied(Workload workload) {
+        return JsonMapper.shared().readTree(workload.json().at(LAST_APPLIED).asString("{}"));
+    }
 
     static boolean isOpen(Workload workload) {
         return !workload.json().at(PATH).isMissingNode();
@@ -51,6 +75,15 @@ record RolloutHold(ApiClient api, Waiter waiter, Workload workload) {
             changes.add(add("/metadata/annotations", Map.of()));
         }
         changes.add(add(PATH, strategy.toString()));
+        // kubectl apply deletes a field that the last manifest had and the next one lacks
+        declaredField(workload)
+                .ifPresent(
+                        field -> {
+                            JsonNode manifest = lastApplied(workload);
+                            ((ObjectNode) manifest.at(field.head()))
+                                    .remove(field.last().getMatchingProperty());
+                            changes.add(add(LAST_APPLIED, manifest.toString()));
+                        });
         if (workload.isDeployment()) {
             changes.add(add("/spec/paused", true));
         } else if (Json.text(workload.strategy(), "/type").equals("RollingUpdate")) {

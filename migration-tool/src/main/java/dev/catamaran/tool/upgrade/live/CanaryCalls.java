@@ -9,6 +9,7 @@ import dev.catamaran.tool.live.nacos.ServedConfig;
 import dev.catamaran.tool.live.nacos.ServerKind;
 import dev.catamaran.tool.model.UpgradeLock;
 import dev.catamaran.tool.model.config.ConfigKey;
+import dev.catamaran.tool.release.Trait;
 import dev.catamaran.tool.upgrade.port.Canary;
 import java.io.IOException;
 import java.util.List;
@@ -35,6 +36,11 @@ record CanaryCalls(LiveServer server, ServerKind kind, InstanceWriter writer, Ca
         if (canary.kind() == Canary.Kind.CONFIG) {
             server.once(config().publication(value)).requireTrue();
         } else {
+            if (canary.equals(Canary.LOCK) && (kind.isV3() || kind.has(Trait.HAS_ONLY_2X_STORE))) {
+                // A restart replays an earlier job's deletion of this service, which would hide the
+                // lock unless a creation follows it in the same raft log.
+                instances().createPersistentService(service(canary));
+            }
             writer.write(Instances::registration, instance(value));
         }
     }

@@ -37,6 +37,9 @@ final class ClientReader {
 
     private static final int PARALLEL = 8;
 
+    /** Nacos sleeps for most of such a call. */
+    private static final int PARALLEL_LISTENERS = 34;
+
     private ClientReader() {}
 
     static List<Client> read(List<NodeReader> nodes, Set<String> namespaces) throws IOException {
@@ -96,7 +99,8 @@ final class ClientReader {
             pages.next().forEach(row -> configs.add(row.key()));
         }
         List<ConfigKey> sample = configs.stream().limit(MAX_CONFIGS).toList();
-        return Parallel.map(sample, PARALLEL, new Catalog(server::once, kind)::listeners).stream()
+        return Parallel.map(sample, PARALLEL_LISTENERS, new Catalog(server::once, kind)::listeners)
+                .stream()
                 .flatMap(Set::stream)
                 .toList();
     }

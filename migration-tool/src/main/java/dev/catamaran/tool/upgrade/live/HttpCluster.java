@@ -198,19 +198,33 @@ public final class HttpCluster implements ClusterClient, AutoCloseable {
 
     @Override
     public SortedMap<String, Inventory> inventories(List<String> addresses) throws IOException {
-        return readAtOnce(addresses, key -> true);
+        return readAtOnce(addresses, this::inventory);
     }
 
     @Override
     public SortedMap<String, Inventory> inventories(
             List<String> addresses, Set<ServiceKey> services) throws IOException {
-        return readAtOnce(addresses, services::contains);
+        return readAtOnce(addresses, address -> inventory(address, services::contains));
+    }
+
+    @Override
+    public SortedMap<String, Inventory> recordsInOutage(
+            List<String> addresses, Optional<Set<ServiceKey>> services) throws IOException {
+        Call<Inventory> reading =
+                node -> {
+                    node.server().liftRateLimit();
+                    try {
+                        return InventoryReader.readRecords(node.server(), namespaces, services);
+                    } finally {
+                        node.server().limitRate(callsPerSecond);
+                    }
+                };
+        return readAtOnce(addresses, address -> at(address, reading));
     }
 
     private SortedMap<String, Inventory> readAtOnce(
-            List<String> addresses, Predicate<ServiceKey> wanted) throws IOException {
-        List<Inventory> read =
-                Parallel.map(addresses, addresses.size(), address -> inventory(address, wanted));
+            List<String> addresses, Parallel.Request<String, Inventory> reader) throws IOException {
+        List<Inventory> read = Parallel.map(addresses, addresses.size(), reader);
         SortedMap<String, Inventory> reading = new TreeMap<>();
         for (int i = 0; i < read.size(); i++) {
             reading.put(addresses.get(i), read.get(i));

@@ -18,11 +18,13 @@ import dev.catamaran.tool.upgrade.port.LoginClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
@@ -39,6 +41,18 @@ record HttpLoginClient(Function<String, NodeReader> nodes, HttpCluster cluster, 
     @Override
     public boolean hasLogin() {
         return !login.credentials().isNone();
+    }
+
+    @Override
+    public Optional<String> refusal(String address) {
+        try {
+            nodes.apply(address).server().token();
+            return Optional.empty();
+        } catch (RefusedException refused) {
+            return Optional.of(address + ": " + refused.getMessage());
+        } catch (IOException unreachable) {
+            return Optional.empty();
+        }
     }
 
     @Override
@@ -97,6 +111,18 @@ record HttpLoginClient(Function<String, NodeReader> nodes, HttpCluster cluster, 
 
     @Override
     public boolean takesTokenOf(String address, String secret) throws IOException {
+        return takesToken(address, secret, TokenSigner::bearer);
+    }
+
+    @Override
+    public boolean takesUncachedTokenOf(String address, String secret) throws IOException {
+        long expiry = Instant.now().plus(Duration.ofDays(30)).getEpochSecond();
+        return takesToken(address, secret, (signer, user) -> "Bearer " + signer.sign(user, expiry));
+    }
+
+    private boolean takesToken(
+            String address, String secret, BiFunction<TokenSigner, String, String> header)
+            throws IOException {
         NodeReader node = nodes.apply(address);
         String user = hasLogin() ? login.credentials().user() : Accounts.STOCK.user();
         for (TokenSigner signer : TokenSigner.candidates(secret)) {
@@ -112,7 +138,8 @@ record HttpLoginClient(Function<String, NodeReader> nodes, HttpCluster cluster, 
             boolean admitted = true;
             for (ServerCall call : calls) {
                 ServerReply reply =
-                        node.anonymous().probe(call.header("Authorization", signer.bearer(user)));
+                        node.anonymous()
+                                .probe(call.header("Authorization", header.apply(signer, user)));
                 admitted &= reply.isOk() || reply.status() == 404;
             }
             if (admitted) {

@@ -49,6 +49,12 @@ record HttpUsageClient(Function<String, NodeReader> nodes) implements UsageClien
     }
 
     @Override
+    public boolean servesOldApi(String address) throws IOException {
+        NodeReader node = nodes.apply(address);
+        return ReadRequest.isV1Served(node.server(), node.kind());
+    }
+
+    @Override
     public String metrics(String address) throws IOException {
         ServerReply metrics = new ServerApi(nodes.apply(address).anonymous()::probe).prometheus();
         return metrics.isOk() ? metrics.text() : "";

@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -41,17 +42,22 @@ final class InventoryReader {
             Consumer<List<ServiceKey>> listed)
             throws IOException {
         LiveRegistry registry = LiveRegistry.connect(server, namespaces, PARALLEL);
+        List<ServiceKey> services = services(registry, namespaces);
+        listed.accept(services);
         List<InstanceRecord> registered = new ArrayList<>();
         RegistryTable records =
-                registry.readWithEphemeral(wanted.and(key -> !isCanary(key)), registered::add);
-        List<ServiceKey> services =
-                registry.serviceKeys().stream().filter(key -> !isCanary(key)).toList();
-        services.forEach(key -> namespaces.add(key.namespace()));
-        listed.accept(services);
+                registry.readWithEphemeral(
+                        services.stream().filter(wanted).toList(), registered::add);
+        // the records say all about a service without ephemeral instances
         List<InstanceRecord> instances =
-                instances(server, registry.kind(), services.stream().filter(wanted).toList());
+                instances(
+                        server,
+                        registry.kind(),
+                        registered.stream().map(InstanceRecord::service).distinct().toList());
+        List<InstanceRecord> all = new ArrayList<>(instances);
+        records.entries().values().forEach(entry -> all.addAll(entry.instances().values()));
         Set<String> overLimits = new HashSet<>();
-        for (InstanceRecord instance : instances) {
+        for (InstanceRecord instance : all) {
             InstanceKey key = instance.key();
             ParameterCheck.refusal(key.service(), key.cluster(), key.ip(), instance.metadata())
                     .ifPresent(why -> overLimits.add(key.toString()));
@@ -59,6 +65,26 @@ final class InventoryReader {
 
         boolean hides = registry.kind().hidesEmptyClusters();
         return new Inventory(records, hides, ephemeral(instances), overLimits, registered);
+    }
+
+    /** Reads only the persistent records: of these services, or else of all. */
+    static Inventory readRecords(
+            LiveServer server, Set<String> namespaces, Optional<Set<ServiceKey>> services)
+            throws IOException {
+        LiveRegistry registry = LiveRegistry.connect(server, namespaces, PARALLEL);
+        RegistryTable records =
+                registry.read(
+                        services.isPresent() ? services.get() : services(registry, namespaces));
+        return new Inventory(
+                records, registry.kind().hidesEmptyClusters(), Set.of(), Set.of(), List.of());
+    }
+
+    private static List<ServiceKey> services(LiveRegistry registry, Set<String> namespaces)
+            throws IOException {
+        List<ServiceKey> services =
+                registry.serviceKeys().stream().filter(key -> !isCanary(key)).toList();
+        services.forEach(key -> namespaces.add(key.namespace()));
+        return services;
     }
 
     private static boolean isCanary(ServiceKey service) {

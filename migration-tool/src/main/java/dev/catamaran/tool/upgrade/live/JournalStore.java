@@ -128,12 +128,22 @@ record JournalStore(
                 throw e;
             }
         }
-        DurableFiles.replace(folder.resolve(PROGRESS), JSON.writeValueAsBytes(json));
+        write(PROGRESS, json);
+    }
+
+    /** The exception for a full disk names no file. */
+    private void write(String name, Object value) throws IOException {
+        try {
+            DurableFiles.replace(folder.resolve(name), JSON.writeValueAsBytes(value));
+        } catch (IOException e) {
+            throw new IOException(
+                    "%s cannot be written: %s".formatted(folder.resolve(name), e.getMessage()), e);
+        }
     }
 
     @Override
     public <T> void save(Saved<T> what, T value) throws IOException {
-        DurableFiles.replace(folder.resolve(what.file()), JSON.writeValueAsBytes(value));
+        write(what.file(), value);
     }
 
     @Override

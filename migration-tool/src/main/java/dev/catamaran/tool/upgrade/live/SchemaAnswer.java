@@ -50,6 +50,11 @@ public final class SchemaAnswer {
         return new CheckResult(findings, warnings, List.of(), List.of(), false, stores);
     }
 
+    /** The room that a dump needs; 0 if the answer does not tell. */
+    public static int dumpMb(CommandProcess.Output output) {
+        return json(output).path("dumpMb").asInt(0);
+    }
+
     /** The digests in an answer; none if it has none. */
     public static Set<String> digests(CommandProcess.Output output) {
         return of("", output).stores().getOrDefault("", Set.of());

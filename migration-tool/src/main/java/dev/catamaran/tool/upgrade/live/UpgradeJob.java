@@ -17,6 +17,7 @@ import dev.catamaran.tool.upgrade.hold.Holds;
 import dev.catamaran.tool.upgrade.job.JobProgress;
 import dev.catamaran.tool.upgrade.job.JobSpec;
 import dev.catamaran.tool.upgrade.job.Saved;
+import dev.catamaran.tool.upgrade.language.Language;
 import dev.catamaran.tool.upgrade.observer.Observer;
 import dev.catamaran.tool.upgrade.port.ClusterClient;
 import dev.catamaran.tool.upgrade.port.OwnDefinition;
@@ -24,6 +25,7 @@ import dev.catamaran.tool.upgrade.port.Platform;
 import dev.catamaran.tool.upgrade.port.StepFailedException;
 import dev.catamaran.tool.upgrade.process.GitIgnore;
 import dev.catamaran.tool.upgrade.report.UpgradeReport;
+import dev.catamaran.tool.upgrade.report.UserChanges;
 import dev.catamaran.tool.upgrade.task.Options;
 import dev.catamaran.tool.upgrade.watch.Event;
 import java.io.IOException;
@@ -48,9 +50,20 @@ import java.util.stream.Stream;
  * @param source the upgrade file
  * @param folders holds a folder for each job
  * @param version the tool's, for the export and the report
+ * @param language that of the report
  */
 public record UpgradeJob(
-        Observer observer, ClusterClient client, Path source, Path folders, String version) {
+        Observer observer,
+        ClusterClient client,
+        Path source,
+        Path folders,
+        String version,
+        Language language) {
+
+    public UpgradeJob(
+            Observer observer, ClusterClient client, Path source, Path folders, String version) {
+        this(observer, client, source, folders, version, Language.EN);
+    }
 
     public static final String VERB = "upgrade";
 
@@ -187,6 +200,7 @@ public record UpgradeJob(
      * Claims the job, or makes one, and runs the driver.
      *
      * @param commands makes the runner of commands for the job's folder
+     * @param arguments those with which a command finds the job again
      * @throws StepFailedException if another driver was quicker
      */
     public Ending run(
@@ -194,7 +208,8 @@ public record UpgradeJob(
             Optional<Job> unfinished,
             JobProgress progress,
             Function<Path, Platform> commands,
-            Options options)
+            Options options,
+            String arguments)
             throws IOException, StepFailedException {
         boolean resumes = unfinished.isPresent() && !options.takeOver();
         String id = resumes ? unfinished.orElseThrow().id() : create(journal, options);
@@ -234,7 +249,13 @@ public record UpgradeJob(
                 progress.spec().keepsRelease()
                         ? List.of()
                         : platform.inspector().leftBehind(upgraded);
-        List<String> lines = new ArrayList<>(upgraded ? TrialNotes.read(folder) : List.of());
+        List<String> lines = new ArrayList<>();
+        if (upgraded) {
+            TrialNotes trial = TrialNotes.of(folder);
+            lines.addAll(UserChanges.lines(result.progress().spec(), events, lacksOldApi()));
+            lines.addAll(trial.summaryLines(this::metrics));
+            trial.unconfirmed().forEach(note -> events.add(Event.of(0, Event.Kind.NOTE, note)));
+        }
         if (upgraded
                 || result.outcome() == Driver.Outcome.SECURED
                 || result.outcome() == Driver.Outcome.ROLLED_BACK) {
@@ -246,8 +267,27 @@ public record UpgradeJob(
             lines.add("Handover:  complete. " + OwnDefinition.HANDED_OVER);
         }
         UpgradeReport report =
-                new UpgradeReport(id, observer.file().addresses(), result, events, left, lines);
+                new UpgradeReport(
+                        id, observer.file().addresses(), result, events, left, lines, arguments);
         return new Ending(id, result, write(report, folder), report.harm(), report.summary());
+    }
+
+    /** False also if the server cannot be asked, since the summary then claims nothing. */
+    private boolean lacksOldApi() {
+        try {
+            return !client.usage().servesOldApi(observer.addresses().get(0));
+        } catch (IOException unknown) {
+            return false;
+        }
+    }
+
+    /** The first server's page for Prometheus; empty if it cannot be read. */
+    private String metrics() {
+        try {
+            return client.usage().metrics(observer.addresses().get(0));
+        } catch (IOException unknown) {
+            return "";
+        }
     }
 
     /** The summary's lines on the known holes that are closed, and those that are open now. */
@@ -334,7 +374,7 @@ public record UpgradeJob(
     private Optional<Path> write(UpgradeReport report, Path folder) {
         Path page = folder.resolve("report.html");
         try {
-            Files.writeString(page, report.html(version, Instant.now()));
+            Files.writeString(page, report.html(version, Instant.now(), language));
             return Optional.of(page);
         } catch (IOException e) {
             observer.log().accept("the report cannot be written: " + e.getMessage());

@@ -13,6 +13,7 @@ import dev.catamaran.tool.live.nacos.replay.MetricNames;
 import dev.catamaran.tool.live.nacos.replay.PushProbe;
 import dev.catamaran.tool.live.nacos.replay.ServiceSettingsProbe;
 import dev.catamaran.tool.release.GeneratedDifferences;
+import dev.catamaran.tool.upgrade.callers.TrialNotes;
 import dev.catamaran.tool.upgrade.plan.Baseline;
 import dev.catamaran.tool.upgrade.port.Canary;
 import dev.catamaran.tool.upgrade.port.Ticker;
@@ -169,11 +170,6 @@ record ChannelComparison(Side running, Side trial, GeneratedDifferences known, T
                                 ? !before.text()
                                         .contains("# TYPE " + MetricNames.family(one) + " gauge")
                                 : !families.contains(MetricNames.family(one)));
-        return gone.isEmpty()
-                ? List.of()
-                : List.of(
-                        DIFFERS
-                                + "the trial lacks the metrics %s."
-                                        .formatted(MetricNames.describe(gone, shown)));
+        return gone.isEmpty() ? List.of() : List.of(TrialNotes.ofMetrics(gone));
     }
 }

@@ -22,6 +22,7 @@ import dev.catamaran.tool.release.GeneratedDifferences;
 import dev.catamaran.tool.upgrade.callers.ReadSample;
 import dev.catamaran.tool.upgrade.callers.ReadSample.Read;
 import dev.catamaran.tool.upgrade.callers.TrialNotes;
+import dev.catamaran.tool.upgrade.impact.CallerImpact;
 import dev.catamaran.tool.upgrade.plan.Baseline;
 import dev.catamaran.tool.upgrade.plan.Content;
 import dev.catamaran.tool.upgrade.port.Canary;
@@ -85,9 +86,14 @@ public final class Replay {
             String md5,
             String lastModified,
             JsonFields fields,
-            Map<String, String> headers) {
-        static Answer of(LiveServer server, ReadRequest request) throws IOException {
-            ServerReply reply = server.probe(request.call());
+            Map<String, String> headers,
+            boolean anonymous) {
+        static Answer of(LiveServer server, ReadRequest request, boolean anonymous)
+                throws IOException {
+            ServerReply reply =
+                    anonymous
+                            ? server.probeAnonymously(request.call())
+                            : server.probe(request.call());
             String content = request.content(reply);
             Map<String, String> headers = new TreeMap<>();
             for (String name : reply.isOk() ? HEADERS : List.<String>of()) {
@@ -103,12 +109,21 @@ public final class Replay {
                     content.isEmpty() ? "" : Release.md5Of(content),
                     content.isEmpty() ? "" : request.lastModified(reply),
                     JsonFields.of(request.envelope(reply)),
-                    headers);
+                    headers,
+                    anonymous);
+        }
+
+        boolean wantsLogin() {
+            return status == 401 || status == 403;
         }
     }
 
     /** What the trial is asked in place of a read, and the MD5 that it must answer with. */
     private record Comparison(Read read, Answer recorded, ReadRequest request, String md5) {
+        Answer askOf(LiveServer server) throws IOException {
+            return Answer.of(server, request, recorded.anonymous());
+        }
+
         boolean hasSamePath() {
             return request.path().equals(read.request().path());
         }
@@ -123,6 +138,7 @@ public final class Replay {
 
     private final Set<String> skippedRoutes = new TreeSet<>();
 
+    private final Set<String> accepted;
     private final int sampled;
     private final long recordingMs;
 
@@ -133,6 +149,7 @@ public final class Replay {
     Replay(LiveServer running, ReadSample sample, List<ConfigKey> configs, Ticker ticker)
             throws IOException {
         this.ticker = ticker;
+        this.accepted = sample.accepted();
         String encrypted = "an encrypted config, which needs its encryption plugin";
         Predicate<ConfigKey> isPlain =
                 key -> key.namespace().isEmpty() && !ContentKey.isEncrypted(key);
@@ -158,14 +175,22 @@ public final class Replay {
             if (ticker.nowMs() - beganMs > RECORDING_LIMIT_MS) {
                 break;
             }
-            Answer answer = Answer.of(running, read.request());
-            if (answer.status() == 200
-                    || (answer.status() == 404 && read.request().config().isPresent())) {
+            // no log shows a token in a header, but a caller that needs one must have sent it
+            Answer answer = Answer.of(running, read.request(), !read.loggedIn());
+            if (answer.anonymous() && !isServed(read, answer)) {
+                answer = Answer.of(running, read.request(), false);
+            }
+            if (isServed(read, answer)) {
                 recorded.put(read, answer);
             }
         }
         this.sampled = reads.size();
         this.recordingMs = ticker.nowMs() - beganMs;
+    }
+
+    private static boolean isServed(Read read, Answer answer) {
+        return answer.status() == 200
+                || (answer.status() == 404 && read.request().config().isPresent());
     }
 
     /** A trial without a copy of the data has no AI registry, or an empty one. */
@@ -198,7 +223,7 @@ public final class Replay {
         long beganMs = ticker.nowMs();
         String probeId = "replay-" + UUID.randomUUID();
         // a target without the v1 API harms only callers of that API, and those are in the sample
-        boolean lacksV1 = !servesV1(trial, kind);
+        boolean lacksV1 = !ReadRequest.isV1Served(trial, kind);
         List<Comparison> comparisons = new ArrayList<>();
         for (Map.Entry<Read, Answer> one : recorded.entrySet()) {
             Read read = one.getKey();
@@ -258,11 +283,6 @@ public final class Replay {
         return lines.toString();
     }
 
-    static boolean servesV1(LiveServer trial, ServerKind kind) throws IOException {
-        return !kind.isV3()
-                || !trial.probe(ReadRequest.of(new ConfigKey("", "", "")).call()).isNoRoute();
-    }
-
     /** A trial has no ephemeral instance, so a read of a service gets an offline one to find. */
     private static ReadRequest withStandIn(ReadRequest request, Instances trial)
             throws IOException {
@@ -289,9 +309,10 @@ public final class Replay {
         }
         // the trial may just lack what such a read names
         for (Comparison one : List.copyOf(differing.keySet())) {
-            Answer answer = Answer.of(trial, one.request());
+            Answer answer = one.askOf(trial);
             if (one.request().namesRecord()
                     && answer.hasRoute()
+                    && !answer.wantsLogin()
                     && lostFields(one, answer).isEmpty()) {
                 differing.remove(one);
                 if (one.request().service().isPresent()) {
@@ -316,7 +337,10 @@ public final class Replay {
             throws IOException {
         Map<Comparison, String> differences = new LinkedHashMap<>();
         for (Comparison one : comparisons) {
-            Answer answer = Answer.of(trial, one.request());
+            Answer answer = one.askOf(trial);
+            if (isAcceptedRemoval(one, answer)) {
+                continue;
+            }
             boolean sameStatus = answer.status() == one.recorded().status();
             List<String> lost = lostFields(one, answer);
             if (!lost.isEmpty()) {
@@ -341,6 +365,9 @@ public final class Replay {
                         sameStatus
                                 ? "other content"
                                 : answer.status() + " instead of " + one.recorded().status();
+                if (answer.anonymous() && answer.wantsLogin()) {
+                    how += " without a login, which it does not need now";
+                }
                 Read read = one.read();
                 differences.put(
                         one, "%s gets %s; %s".formatted(read.request(), how, read.callers()));
@@ -349,12 +376,22 @@ public final class Replay {
         return differences;
     }
 
+    /** A release can also keep the mapping of a removed route, which then always fails. */
+    private boolean isAcceptedRemoval(Comparison one, Answer answer) {
+        return (!answer.hasRoute() || answer.status() == 410 || answer.status() >= 500)
+                && CallerImpact.mayBeRemoved(one.request().route(), accepted);
+    }
+
     /** No log shows which fields a caller reads, so each one that it may read counts. */
-    private static List<String> lostFields(Comparison one, Answer answer) {
+    private List<String> lostFields(Comparison one, Answer answer) {
         JsonFields before = one.recorded().fields();
         return one.read().fieldReaders().isEmpty() || !one.hasSamePath()
                 ? List.of()
                 : before.changedIn(answer.fields()).stream()
+                        .filter(
+                                field ->
+                                        !CallerImpact.mayBeChanged(
+                                                one.request().route(), field, accepted))
                         .map(field -> before.describeIn(answer.fields(), field))
                         .toList();
     }
@@ -401,7 +438,7 @@ public final class Replay {
         if (config.isEmpty() || (ofTrial.status() != 200 && ofTrial.status() != 404)) {
             return false;
         }
-        Answer now = Answer.of(running.server(), one.read().request());
+        Answer now = Answer.of(running.server(), one.read().request(), one.recorded().anonymous());
         if (!now.equals(one.recorded())) {
             // Nacos answers 409 during a write; any other error proves no change
             return now.status() == 200 || now.status() == 404 || now.status() == 409;

@@ -12,6 +12,7 @@ import dev.catamaran.tool.live.nacos.LiveServer;
 import dev.catamaran.tool.live.nacos.Namespaces;
 import dev.catamaran.tool.live.nacos.ServerApi;
 import dev.catamaran.tool.live.nacos.replay.PushProbe;
+import dev.catamaran.tool.live.nacos.replay.ReadRequest;
 import dev.catamaran.tool.model.Member;
 import dev.catamaran.tool.model.config.ConfigKey;
 import dev.catamaran.tool.release.GeneratedDifferences;
@@ -156,7 +157,7 @@ public record TrialComparison(
                         .toList());
         String release = release(from);
         List<String> channels = new ArrayList<>();
-        if (Replay.servesV1(to.server(), to.kind())) {
+        if (ReadRequest.isV1Served(to.server(), to.kind())) {
             channels.add(PushProbe.LONG_POLL);
             subscribers.forEach(agent -> channels.add(PushProbe.udp(agent)));
         }

@@ -7,6 +7,7 @@ import dev.catamaran.tool.upgrade.file.UpgradeFile;
 import dev.catamaran.tool.upgrade.plan.Baseline;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
 import dev.catamaran.tool.upgrade.plan.Inventory;
+import dev.catamaran.tool.upgrade.plan.Software;
 import dev.catamaran.tool.upgrade.port.Canary;
 import dev.catamaran.tool.upgrade.port.ClusterReader;
 import dev.catamaran.tool.upgrade.port.StepFailedException;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -32,6 +34,9 @@ public record Observer(
         UpgradeFile file, ClusterReader cluster, Ticker ticker, Consumer<String> log, Alarm alarm) {
 
     private static final Duration POLL = Duration.ofSeconds(1);
+
+    /** A passing failure gets this long, even where the caller does not wait. */
+    private static final long LEAST_WAIT_MS = 2_000;
 
     /** A shorter wait is not mentioned. */
     private static final long NOTABLE_WAIT_MS = 15_000;
@@ -94,6 +99,12 @@ public record Observer(
         return new ClusterState(file.addresses().stream().map(cluster::node).toList());
     }
 
+    /** The servers that do not answer, each asked twice. */
+    public List<String> down() {
+        Predicate<String> silent = address -> cluster.node(address).runs(Software.NONE);
+        return addresses().stream().filter(silent.and(silent)).toList();
+    }
+
     /** Waits for a condition, for as long as a gate may take. */
     public void await(String what, Check check) throws StepFailedException, InterruptedException {
         await(what, file.times().gate(), check);
@@ -142,9 +153,13 @@ public record Observer(
         for (int attempt = 1; ; attempt++) {
             alarm.raise();
             List<String> problems;
+            long askedMs = ticker.nowMs();
+            long pauseMs = POLL.toMillis();
             try {
                 problems = check.problems();
                 lastRead = problems;
+                // a quick check is repeated soon, but keeps the servers busy for a third at most
+                pauseMs = Math.min(pauseMs, 2 * (ticker.nowMs() - askedMs));
             } catch (IOException e) {
                 // a reading that fails must not hide what the one before it found
                 problems =
@@ -154,7 +169,8 @@ public record Observer(
             long now = ticker.nowMs();
             alarm.waitingFor(problems.isEmpty() ? "" : what + ": " + problems.get(0));
             // one reading of a large cluster can outlast the limit, and proves no difference
-            if (problems.isEmpty() || (now - began >= limit.toMillis() && attempt >= 3)) {
+            if (problems.isEmpty()
+                    || (now - began >= Math.max(limit.toMillis(), LEAST_WAIT_MS) && attempt >= 3)) {
                 return problems;
             }
             String message =
@@ -166,7 +182,7 @@ public record Observer(
                 logged = message;
                 log.accept(message);
             }
-            ticker.pause(POLL);
+            ticker.pause(Duration.ofMillis(Math.max(pauseMs, ticker.shortestPoll().toMillis())));
         }
     }
 

@@ -38,6 +38,9 @@ public record CheckResult(
     /** Begins a note on something that the check could not look at. */
     public static final String NOT_COMPARED = "Not compared: ";
 
+    /** Begins the evidence of a finding that the operator has accepted. */
+    public static final String ACCEPTED = "You have accepted that ";
+
     public static final CheckResult NOTHING = new CheckResult(List.of(), List.of());
 
     public CheckResult(List<Finding> findings, List<String> notes) {

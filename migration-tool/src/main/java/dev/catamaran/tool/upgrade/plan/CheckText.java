@@ -109,7 +109,8 @@ public final class CheckText {
                 .toList();
     }
 
-    private static String shorten(String note) {
+    /** A note without the details that only {@code --verbose} shows. */
+    public static String shorten(String note) {
         String whole = DETAILS.matcher(note).replaceAll("");
         String text = EXCEPTION.matcher(whole).replaceFirst("");
         int room = MAX_NOTE + Group.of(note).prefix.length();

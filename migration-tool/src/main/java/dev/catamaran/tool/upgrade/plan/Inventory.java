@@ -61,7 +61,7 @@ public record Inventory(
     }
 
     /** The service of an instance, given the text of its key. */
-    static ServiceKey serviceOf(String instance) {
+    public static ServiceKey serviceOf(String instance) {
         return ServiceKey.parse(serviceTextOf(instance));
     }
 

@@ -185,7 +185,7 @@ public record Step(Kind kind, int number, String from, String to) {
                 NEW),
         AWAIT_TOKENS("wait until every application has a short-lived token", NEW),
         CHANGE_SECRETS("replace the secrets at all servers at once", NEW, DISTURBS_WRITES),
-        VERIFY_SECURITY("confirm that every server refuses the old credentials", NEW);
+        VERIFY_SECURITY("confirm that every server refuses the published credentials", NEW);
 
         private final String title;
         private final Set<Software> allowed;

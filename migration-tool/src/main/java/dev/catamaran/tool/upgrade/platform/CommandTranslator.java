@@ -103,6 +103,9 @@ public final class CommandTranslator implements Platform {
             case BACKUP_RUNNING -> {
                 control.backUp(request, staged ? ServerRole.NACOS1 : ServerRole.OLD);
                 control.requireReplaceable(request, staged ? ServerRole.NACOS2 : ServerRole.NEW);
+                if (!staged) {
+                    control.stageRelease(request);
+                }
             }
             case STOP_NACOS1 -> control.stop(request, ServerRole.NACOS1);
             case STOP_CATAMARAN -> {

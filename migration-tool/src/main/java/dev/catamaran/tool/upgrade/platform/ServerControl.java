@@ -99,4 +99,7 @@ public interface ServerControl extends PlatformInspector {
     /** The end of a started server's log, if its process has ended. */
     Optional<String> logIfEnded(Request request, ServerRole server)
             throws IOException, InterruptedException;
+
+    /** Does the part of {@link DataChange#SET_ASIDE} that needs no stopped server, if any. */
+    default void stageRelease(Request request) throws StepFailedException, InterruptedException {}
 }

@@ -50,7 +50,7 @@ public class TrialClient {
     void select(List<LoggedCall> calls) {
         List<LoggedCall> open =
                 calls.stream().filter(call -> !CallerImpact.isAccepted(call, accepted)).toList();
-        sample = Optional.of(ReadSample.of(open));
+        sample = Optional.of(new ReadSample(ReadSample.of(open).reads(), accepted));
     }
 
     /** The reads to replay; empty if the operator has waived the replay. */

@@ -32,6 +32,17 @@ public interface ClusterReader {
     SortedMap<String, Inventory> inventories(List<String> addresses, Set<ServiceKey> services)
             throws IOException;
 
+    /**
+     * Reads the persistent records of servers that admit no client, so without the rate limit. The
+     * inventories may lack the ephemeral instances.
+     *
+     * @param services those to read; empty for all
+     */
+    default SortedMap<String, Inventory> recordsInOutage(
+            List<String> addresses, Optional<Set<ServiceKey>> services) throws IOException {
+        return services.isEmpty() ? inventories(addresses) : inventories(addresses, services.get());
+    }
+
     /** Why the companion at this address does not serve; empty if it does. */
     Optional<String> companionProblem(String address);
 
@@ -109,6 +120,9 @@ public interface ClusterReader {
         /** Whether the driver has credentials. */
         boolean hasLogin();
 
+        /** Why a server that needs a login refuses the driver's; empty unless it is seen to. */
+        Optional<String> refusal(String address);
+
         Set<String> administrators(String address) throws IOException;
 
         /** How many tokens the applications hold. An SDK has one for naming and one for configs. */
@@ -119,6 +133,11 @@ public interface ClusterReader {
 
         /** Whether the server admits a token that is signed with this secret. */
         boolean takesTokenOf(String address, String secret) throws IOException;
+
+        /** The same for a token that expires later than any that the server may have cached. */
+        default boolean takesUncachedTokenOf(String address, String secret) throws IOException {
+            return takesTokenOf(address, secret);
+        }
 
         /** Whether two logins get the same token. */
         boolean cachesTokens(String address) throws IOException, InterruptedException;

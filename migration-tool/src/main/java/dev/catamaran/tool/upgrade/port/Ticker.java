@@ -20,6 +20,11 @@ public interface Ticker {
                 }
 
                 @Override
+                public Duration shortestPoll() {
+                    return Duration.ofMillis(150);
+                }
+
+                @Override
                 public void pause(Duration duration) throws InterruptedException {
                     TimeUnit.MILLISECONDS.sleep(duration.toMillis());
                 }
@@ -45,6 +50,11 @@ public interface Ticker {
     long nowMs();
 
     void pause(Duration duration) throws InterruptedException;
+
+    /** The shortest pause between two checks. A simulation needs no fine steps. */
+    default Duration shortestPoll() {
+        return Duration.ofSeconds(1);
+    }
 
     /** Repeats a task beside the caller. The result stops that, and waits for the last round. */
     Runnable repeat(Duration interval, Runnable task);

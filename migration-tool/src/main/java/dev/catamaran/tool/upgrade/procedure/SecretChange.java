@@ -141,6 +141,15 @@ record SecretChange(Run run, Observer observer, RunningJob job, SecureSteps step
                     "every server to take the new token secret",
                     address -> job.cluster().logins().takesTokenOf(address, next.token()));
         }
+        if (changesToken && steps.usesCache()) {
+            requireOfAll(
+                    "every server to refuse the replaced token secret",
+                    address -> {
+                        String replaced = present.getOrDefault(address, next).token();
+                        return replaced.equals(next.token())
+                                || !job.cluster().logins().takesUncachedTokenOf(address, replaced);
+                    });
+        }
         job.markTime(Mark.SECRETS_CHANGED_AT);
         job.share();
         observer.say("every server has the new secrets");

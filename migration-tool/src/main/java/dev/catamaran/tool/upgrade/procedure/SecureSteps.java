@@ -1,6 +1,7 @@
 package dev.catamaran.tool.upgrade.procedure;
 
 import dev.catamaran.tool.companion.Nacos3Settings;
+import dev.catamaran.tool.companion.SuccessorSettings;
 import dev.catamaran.tool.release.Trait;
 import dev.catamaran.tool.security.Exposure;
 import dev.catamaran.tool.security.SecurityState;
@@ -97,6 +98,9 @@ record SecureSteps(Run run, Observer observer, RunningJob job, LiveSettings live
     void changeSettings() throws IOException, StepFailedException, InterruptedException {
         SecurityState state = state();
         Map<String, String> settings = plainSettings(state);
+        if (observer.addresses().size() > 1) {
+            settings.put(SuccessorSettings.PEER_LOG_LEVEL, "OFF");
+        }
         if (Trait.NACOS_3.test(state.release())) {
             // the upgrade sets the log level too, but the operator may have installed these servers
             settings.put(Nacos3Settings.CORE_LOG_LEVEL, Nacos3Settings.LEVEL_WITHOUT_SECRETS);

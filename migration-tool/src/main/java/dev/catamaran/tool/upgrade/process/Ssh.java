@@ -30,15 +30,19 @@ public record Ssh(Optional<Path> config, SshLogins logins) {
     private static final int ATTEMPTS = 8;
 
     /**
-     * Runs $2 as the user $1, with the sudo password from the first line of the input. Sudo calls
-     * its askpass program with the prompt, so cat reads the password from this shell's pipe, and it
-     * is in no argument, variable or file. One sudo for a whole command means one authentication.
+     * Runs $2 as the user $1, with the sudo password from the first line of the input. The askpass
+     * program is bash, which prints the password from this shell's pipe and ends before it looks at
+     * the prompt, since sudo-rs rewrites that. So the password is in no argument, variable or file.
+     * One sudo for a whole command means one authentication. Before 0.2.11, sudo-rs has no askpass,
+     * and Ubuntu keeps the classic program beside it as sudo.ws.
      */
     private static final String WITH_SUDO =
-            "IFS= read -r p; exec 7< <(printf \"%s\\n"
-                + "\" \"$p\"); cd /; LC_ALL=C SUDO_ASKPASS=$(type -P cat) sudo -A -k -H -p"
-                + " /proc/$$/fd/7 -u \"$1\" env SSH_CONNECTION=\"$SSH_CONNECTION\" sh -c \"$2\";"
-                + " exit $?";
+            "IFS= read -r p; exec 7< <(printf 'printf \"%%s\\\\n"
+                + "\" %q; exit\\n"
+                + "' \"$p\"); cd /; s=sudo; if type sudo.ws >/dev/null 2>&1 && ! sudo -h | grep -q"
+                + " askpass; then s=sudo.ws; fi; LC_ALL=C SUDO_ASKPASS=$(type -P bash)"
+                + " BASH_ENV=/proc/$$/fd/7 $s -A -k -H -p /dev/null -u \"$1\" env"
+                + " SSH_CONNECTION=\"$SSH_CONNECTION\" sh -c \"$2\"; exit $?";
 
     /** All that a local command inherits, since it may start a server. */
     private static final List<String> LOGIN_VARIABLES =

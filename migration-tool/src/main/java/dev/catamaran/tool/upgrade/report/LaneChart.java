@@ -34,6 +34,7 @@ final class LaneChart {
     final List<Lane> lanes = new ArrayList<>();
     final List<Tick> ticks = new ArrayList<>();
     final List<Bar> bars = new ArrayList<>();
+    final List<Bar> outages = new ArrayList<>();
     final List<Dot> dots = new ArrayList<>();
 
     private final List<String> nodes;
@@ -66,7 +67,27 @@ final class LaneChart {
                 chart.addEvent(event);
             }
         }
+        chart.addOutages(events);
         return Optional.of(chart);
+    }
+
+    /** An outage without an end lasts to the end of the chart. */
+    private void addOutages(List<Event> events) {
+        for (Event began : events) {
+            if (began.kind() == Event.Kind.OUTAGE_BEGAN) {
+                long endMs =
+                        events.stream()
+                                .filter(one -> one.kind() == Event.Kind.OUTAGE_ENDED)
+                                .mapToLong(Event::atMs)
+                                .filter(atMs -> atMs >= began.atMs())
+                                .min()
+                                .orElse(beginMs + spanMs);
+                long left = x(began.atMs());
+                long width = Math.max(2, x(endMs) - left);
+                String title = "outage: %d s".formatted((endMs - began.atMs() + 999) / 1000);
+                outages.add(new Bar(left, y("") + 21, width, "#1d2733", title, ""));
+            }
+        }
     }
 
     private long x(long atMs) {
@@ -97,7 +118,7 @@ final class LaneChart {
         long left = x(step.beganMs());
         long width = Math.max(2, x(step.endedMs()) - left - 1);
         String label = step.step().length() * (long) CHAR_WIDTH + 4 < width ? step.step() : "";
-        String title = step.step() + ": " + step.summary();
+        String title = step.step() + "\n" + step.summary();
         bars.add(new Bar(left, y(step.node()), width, colour, title, label));
     }
 

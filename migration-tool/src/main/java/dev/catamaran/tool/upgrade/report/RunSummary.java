@@ -2,8 +2,7 @@ package dev.catamaran.tool.upgrade.report;
 
 import dev.catamaran.tool.upgrade.driver.Driver;
 import dev.catamaran.tool.upgrade.job.JobProgress;
-import dev.catamaran.tool.upgrade.job.Mark;
-import dev.catamaran.tool.upgrade.plan.Step;
+import dev.catamaran.tool.upgrade.restart.Outage;
 import dev.catamaran.tool.upgrade.watch.Event;
 import dev.catamaran.tool.upgrade.watch.Impact;
 import java.util.ArrayList;
@@ -21,7 +20,10 @@ final class RunSummary {
 
     /** A gap in a step's summary, which is also how the jobs of earlier releases have stored it. */
     private static final Pattern GAP =
-            Pattern.compile("; (" + OUTAGE + "|[\\w ]+ waited or failed for about) (\\d{1,9}) s");
+            Pattern.compile(
+                    "; ("
+                            + OUTAGE
+                            + "|[\\w ]+ waited or failed for about) (\\d{1,9}) s( at most)?");
 
     private static final Pattern PAUSE =
             Pattern.compile("authentication was disabled for at most \\d+ s");
@@ -29,7 +31,7 @@ final class RunSummary {
     private RunSummary() {}
 
     static List<String> lines(
-            Driver.Result result, List<Event> events, List<String> platformLines) {
+            Driver.Result result, int servers, List<Event> events, List<String> platformLines) {
         List<JobProgress.StepResult> done = result.progress().done();
         if ((done.isEmpty() && result.progress().failures().isEmpty())
                 || result.outcome() == Driver.Outcome.REFUSED) {
@@ -57,14 +59,17 @@ final class RunSummary {
                                                 ? "nothing yet"
                                                 : compared.get(compared.size() - 1))
                                         + ".",
-                                "Outage:    " + outage(result.progress()) + ".",
+                                "Outage:    " + outage(result, servers) + ".",
                                 "Gaps:      " + gaps(events),
                                 "Missing:   " + missing(events) + ".",
                                 "Next:      " + next(result)));
         done.stream()
                 .flatMap(step -> PAUSE.matcher(step.summary()).results())
                 .forEach(pause -> lines.add(lines.size() - 1, "Security:  " + pause.group() + "."));
-        lines.addAll(lines.size() - 1, platformLines);
+        Map<Boolean, List<String>> forUsers =
+                platformLines.stream().collect(Collectors.partitioningBy(UserChanges::isLine));
+        lines.addAll(lines.size() - 1, forUsers.getOrDefault(false, List.of()));
+        lines.addAll(0, forUsers.getOrDefault(true, List.of()));
         events.stream()
                 .filter(event -> event.kind() == Event.Kind.TO_DO)
                 .map(event -> "To do:     " + event.text())
@@ -81,9 +86,18 @@ final class RunSummary {
     }
 
     /** The planned time without any server, or else the longest that writes were held up. */
-    private static String outage(JobProgress job) {
-        Map<String, Integer> longest =
-                longestGaps(Stream.concat(job.done().stream(), job.failures().stream()));
+    private static String outage(Driver.Result result, int servers) {
+        JobProgress job = result.progress();
+        if (Outage.isOpen(job) && !job.failures().isEmpty()) {
+            long endedMs = job.failures().get(job.failures().size() - 1).endedMs();
+            return "no server has served for %d s, and none does now"
+                    .formatted(Outage.seconds(job, endedMs));
+        } else if (!result.down().isEmpty() && result.down().size() == servers) {
+            return "no server answers now";
+        }
+        List<JobProgress.StepResult> steps =
+                Stream.concat(job.done().stream(), job.failures().stream()).toList();
+        Map<String, Integer> longest = longestGaps(steps.stream());
         if (longest.containsKey(OUTAGE)) {
             int worst = longest.get(OUTAGE);
             int planned = longestGaps(job.done().stream()).getOrDefault(OUTAGE, worst);
@@ -93,17 +107,19 @@ final class RunSummary {
                     restarts > 1
                             ? "the longest of %d planned restarts".formatted(restarts)
                             : "the planned restart";
-            return "%s %d s, during %s".formatted(OUTAGE, planned, when)
-                    + (worst > planned
-                            ? ", and for %d s in a failed attempt".formatted(worst)
-                            : "");
+            boolean isBound =
+                    steps.stream()
+                            .flatMap(step -> GAP.matcher(step.summary()).results())
+                            .anyMatch(gap -> gap.group(3) != null);
+            int failed = longestGaps(job.failures().stream()).getOrDefault(OUTAGE, planned);
+            return "%s %d s%s, during %s"
+                            .formatted(OUTAGE, planned, isBound ? " at most" : "", when)
+                    + (failed == planned
+                            ? ""
+                            : ", and for %d s in an attempt that stopped".formatted(failed));
         }
         return longest.isEmpty()
-                ? job.has(Mark.STOPPED_AT)
-                                && job.marks().keySet().stream()
-                                        .anyMatch(key -> key.startsWith("stop-"))
-                        ? "no server has served since the planned stop"
-                        : "none"
+                ? "none"
                 : longest.entrySet().stream()
                         .map(gap -> gap.getKey() + " " + gap.getValue() + " s")
                         .collect(Collectors.joining("; ", "none. At worst, ", ""));
@@ -125,8 +141,12 @@ final class RunSummary {
                 events.stream().flatMap(event -> Stream.ofNullable(event.impact())).toList();
         int failed = impacts.stream().mapToInt(Impact::failedProbes).sum();
         boolean harmed = events.stream().anyMatch(event -> event.kind() == Event.Kind.HARM);
-        return "servers in service lacked %s, and %s of the driver's probes failed there.%s"
+        // the watcher excuses what is missing until the clients have reconnected
+        boolean hadOutage =
+                events.stream().anyMatch(event -> event.kind() == Event.Kind.OUTAGE_ENDED);
+        return "%sservers in service lacked %s, and %s of the driver's probes failed there.%s"
                 .formatted(
+                        hadOutage ? "once the clients had reconnected, " : "",
                         lacked(impacts),
                         failed == 0 ? "none" : failed,
                         harmed
@@ -167,17 +187,16 @@ final class RunSummary {
 
     private static String next(Driver.Result result) {
         return switch (result.outcome()) {
-            case UPGRADED -> "check your applications, and read \"What remains\" in the report.";
+            case UPGRADED ->
+                    "check your applications. Later, catamaran upgrade cleanup removes what the"
+                            + " job has left.";
             case ROLLED_BACK -> "check your applications. The same file can begin another upgrade.";
             case RESTARTED, SECURED -> "check your applications.";
             case PAUSED, UNCONFIRMED -> "resume the job when you are ready.";
             case INTERRUPTED ->
-                    result.progress()
-                                    .current()
-                                    .map(one -> one.has(Step.Property.DISTURBS_WRITES))
-                                    .orElse(true)
-                            ? "resume the job soon, since a server may be stopped."
-                            : "resume the job when you are ready.";
+                    result.down().isEmpty() && !Outage.isOpen(result.progress())
+                            ? "resume the job when you are ready."
+                            : "resume the job now.";
             case REFUSED, FAILED, UNDONE ->
                     "remove the cause, and resume the job. The logs in the job's folder have the"
                             + " raw errors.";

@@ -5,6 +5,7 @@ import dev.catamaran.tool.model.Html;
 import dev.catamaran.tool.upgrade.driver.Driver;
 import dev.catamaran.tool.upgrade.job.JobProgress;
 import dev.catamaran.tool.upgrade.job.JobProgress.StepResult;
+import dev.catamaran.tool.upgrade.language.Language;
 import dev.catamaran.tool.upgrade.plan.Step;
 import dev.catamaran.tool.upgrade.port.Canary;
 import dev.catamaran.tool.upgrade.process.Resources;
@@ -26,6 +27,7 @@ import java.util.stream.Stream;
  *
  * @param leftBehind what the platform has put on the nodes
  * @param platformLines what the platform adds to the summary
+ * @param arguments those with which a command finds the job again
  */
 public record UpgradeReport(
         String job,
@@ -33,11 +35,12 @@ public record UpgradeReport(
         Driver.Result result,
         List<Event> events,
         List<String> leftBehind,
-        List<String> platformLines) {
+        List<String> platformLines,
+        String arguments) {
 
     record SummaryLine(String term, String text) {
         static SummaryLine of(String line) {
-            String[] parts = line.split(": +", 2);
+            String[] parts = line.split(": +|：", 2);
             return new SummaryLine(parts[0], parts.length == 2 ? parts[1] : "");
         }
     }
@@ -65,8 +68,10 @@ public record UpgradeReport(
         String differences = progress.differences().isEmpty() ? "" : " with differences";
         return switch (result.outcome()) {
             case UPGRADED ->
-                    "Upgraded: every node runs %s, and every check has passed."
-                            .formatted(later(progress));
+                    "Upgraded: every node runs %s, and every check has passed%s."
+                            .formatted(
+                                    later(progress),
+                                    progress.spec().accepted().isEmpty() ? "" : " or was accepted");
             case ROLLED_BACK ->
                     "Rolled back%s: every node runs %s.".formatted(differences, earlier(progress));
             case RESTARTED -> "Restarted: every server has restarted, and every check has passed.";
@@ -117,7 +122,11 @@ public record UpgradeReport(
     }
 
     public List<String> summary() {
-        return RunSummary.lines(result, events, platformLines);
+        return RunSummary.lines(result, nodes.size(), events, platformLines);
+    }
+
+    public NextCommands commands() {
+        return new NextCommands(result, arguments);
     }
 
     public List<String> harm() {
@@ -130,6 +139,9 @@ public record UpgradeReport(
 
     /** Green only for an upgrade that ended without harm and without an undo. */
     private String mood() {
+        if (!result.down().isEmpty()) {
+            return "bad";
+        }
         boolean harmless = harm().isEmpty() && texts(Event.Kind.UNDO).findAny().isEmpty();
         return switch (result.outcome()) {
             case UPGRADED, RESTARTED, SECURED -> harmless ? "good" : "open";
@@ -139,17 +151,32 @@ public record UpgradeReport(
         };
     }
 
-    public String html(String version, Instant now) {
+    public String html(String version, Instant now, Language language) {
+        String origin =
+                "Servers: %s. Job %s. Written at %s by %s."
+                        .formatted(
+                                String.join(", ", nodes),
+                                job,
+                                now.truncatedTo(ChronoUnit.SECONDS),
+                                version);
         Map<String, Object> page = new HashMap<>();
+        page.put("language", language.key());
+        page.put(
+                "translated",
+                (Mustache.Lambda)
+                        (part, out) -> out.write(Html.escape(language.translate(part.execute()))));
         page.put("title", title());
-        page.put("servers", String.join(", ", nodes));
-        page.put("job", job);
-        page.put("now", now.truncatedTo(ChronoUnit.SECONDS));
-        page.put("version", version);
+        page.put("origin", origin);
         page.put("mood", mood());
+        page.put("alert", commands().alert(nodes.size()).stream().toList());
         page.put("headline", headline(result));
         page.put("explanation", explanation().stream().toList());
-        page.put("summary", summary().stream().map(SummaryLine::of).toList());
+        page.put(
+                "summary",
+                Stream.concat(summary().stream(), commands().lines().stream())
+                        .map(language::translate)
+                        .map(SummaryLine::of)
+                        .toList());
         page.put("laneChart", LaneChart.of(nodes, result.progress(), events).stream().toList());
         page.put("notes", notes().filter(notes -> !notes.items().isEmpty()).toList());
         page.put("instanceChart", InstanceChart.of(events).stream().toList());

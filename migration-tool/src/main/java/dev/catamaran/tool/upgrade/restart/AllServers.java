@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade.restart;
 
+import dev.catamaran.tool.release.Trait;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.job.Mark;
 import dev.catamaran.tool.upgrade.job.RunningJob;
@@ -191,7 +192,7 @@ final class AllServers {
         }
         if (restart.facts().is(RestartFacts.Purpose.UPGRADE)) {
             job.set(Mark.ANSWERED);
-            if (job.usesExternalDatabase()) {
+            if (job.usesExternalDatabase() && convertsDatabaseAtStart(restart)) {
                 startLastAlone(restart, server);
             }
         }
@@ -206,6 +207,11 @@ final class AllServers {
                 "every server to answer",
                 observer.file().times().start(),
                 () -> silent(restart, server, election));
+    }
+
+    /** Nacos 2.x only copies betas and tags, and the driver has done that on MySQL. */
+    private static boolean convertsDatabaseAtStart(Restart restart) {
+        return !restart.job().usesMysql() || Trait.NACOS_3.test(restart.step().to());
     }
 
     /**

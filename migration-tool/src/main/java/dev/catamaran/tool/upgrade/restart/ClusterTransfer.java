@@ -2,6 +2,7 @@ package dev.catamaran.tool.upgrade.restart;
 
 import dev.catamaran.registry.convert.Conversion;
 import dev.catamaran.registry.digest.RegistryTable;
+import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.tool.release.Trait;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.job.Mark;
@@ -9,6 +10,7 @@ import dev.catamaran.tool.upgrade.job.RunningJob;
 import dev.catamaran.tool.upgrade.job.Saved;
 import dev.catamaran.tool.upgrade.observer.Observer;
 import dev.catamaran.tool.upgrade.plan.Baseline;
+import dev.catamaran.tool.upgrade.plan.Inventory;
 import dev.catamaran.tool.upgrade.port.Canary;
 import dev.catamaran.tool.upgrade.port.StepFailedException;
 import java.io.IOException;
@@ -18,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -131,11 +134,18 @@ final class ClusterTransfer {
         Observer.Check listed =
                 () -> {
                     List<String> problems = new ArrayList<>();
-                    for (String node : observer.addresses()) {
+                    Set<ServiceKey> services =
+                            converted.stream()
+                                    .map(Inventory::serviceOf)
+                                    .collect(Collectors.toSet());
+                    for (var node :
+                            observer.cluster()
+                                    .recordsInOutage(observer.addresses(), Optional.of(services))
+                                    .entrySet()) {
                         Set<String> missing = new TreeSet<>(converted);
-                        missing.removeAll(observer.cluster().inventory(node).persistent());
+                        missing.removeAll(node.getValue().persistent());
                         if (!missing.isEmpty()) {
-                            problems.add(node + " lacks " + Baseline.some(missing));
+                            problems.add(node.getKey() + " lacks " + Baseline.some(missing));
                         }
                     }
                     return problems;
@@ -144,8 +154,13 @@ final class ClusterTransfer {
         if (!restart.job().has(Mark.REACHABLE)) {
             observer.await("every server to list the persistent instances", READ_LIMIT, listed);
         }
-        for (String node : observer.addresses()) {
-            restart.content().requireKept(node);
+        if (!restart.job().usesExternalDatabase()) {
+            for (String node : observer.addresses()) {
+                restart.content().requireKept(node);
+            }
+        } else if (Trait.NACOS_3.test(restart.step().to())) {
+            // Nacos 2.x reads the same rows as before, so its gate compares them after the outage
+            restart.content().requireKept(restart.node());
         }
     }
 

@@ -31,7 +31,12 @@ final class ConfigReads {
     /** Leaves out what the old server does not serve either, such as a name that Nacos refuses. */
     static final Action SAMPLE = Action.unlessStopped("sample-configs", ConfigReads::sample);
 
-    static final Action READ = Action.always("read-configs", ConfigReads::read);
+    static final Action READ =
+            Action.always("read-configs", restart -> read(restart, Integer.MAX_VALUE));
+
+    /** Keeps an outage short. The sample begins with the oldest configs, which go missing first. */
+    static final Action READ_OLDEST =
+            Action.always("read-oldest-configs", restart -> read(restart, 20));
 
     private ConfigReads() {}
 
@@ -55,17 +60,18 @@ final class ConfigReads {
         }
     }
 
-    private static void read(Restart restart)
+    private static void read(Restart restart, int most)
             throws IOException, StepFailedException, InterruptedException {
         Observer observer = restart.observer();
         ContentClient client = restart.cluster().content();
         Optional<List<StoredConfig>> saved = restart.job().store().read(Saved.SERVED).map(List::of);
-        List<StoredConfig> sample =
+        List<StoredConfig> whole =
                 saved.isPresent()
                         ? saved.get()
                         : observer.retry(
                                 "the configs of " + restart.node(),
                                 () -> client.sample(restart.node()));
+        List<StoredConfig> sample = whole.stream().limit(most).toList();
         List<String> nodes =
                 restart.facts().stopsAllServers() ? observer.addresses() : List.of(restart.node());
         Map<String, List<StoredConfig>> unserved = new TreeMap<>();

@@ -6,7 +6,6 @@ import dev.catamaran.tool.upgrade.job.Mark;
 import dev.catamaran.tool.upgrade.job.RunningJob;
 import dev.catamaran.tool.upgrade.observer.Observer;
 import dev.catamaran.tool.upgrade.plan.Agreement;
-import dev.catamaran.tool.upgrade.plan.Baseline;
 import dev.catamaran.tool.upgrade.plan.Edits;
 import dev.catamaran.tool.upgrade.plan.Inventory;
 import dev.catamaran.tool.upgrade.port.StepFailedException;
@@ -18,6 +17,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 
 /**
@@ -72,16 +74,15 @@ final class RecordComparison {
         List<String> running = restart.facts().cluster().where(restart.facts().leaving().runs());
         List<String> nodes = running.isEmpty() ? List.of(restart.node()) : running;
         Map<String, Inventory> last = new HashMap<>();
-        observer.await(
-                "the last writes to reach every server",
-                limit,
-                observer.agreement(
-                        nodes,
-                        Baseline.EMPTY,
-                        reading -> {
-                            last.putAll(reading);
-                            return List.of();
-                        }));
+        AtomicReference<Agreement> agreement = new AtomicReference<>(Agreement.UNREAD);
+        Observer.Check agreed =
+                () -> {
+                    SortedMap<String, Inventory> reading =
+                            observer.cluster().recordsInOutage(nodes, Optional.empty());
+                    last.putAll(reading);
+                    return agreement.updateAndGet(so -> so.after(reading, Set.of())).problems();
+                };
+        observer.await("the last writes to reach every server", limit, agreed);
         Inventory now = Objects.requireNonNull(last.get(nodes.get(0)));
         restart.job().store().saveCarried(now.records(), nodes.get(0));
         restart.gate().edits().saveHealth(now);
@@ -122,7 +123,11 @@ final class RecordComparison {
             Observer observer, RegistryTable before, Predicate<Difference> counts)
             throws StepFailedException, InterruptedException {
         Observer.Call<Map<String, Inventory>> reading =
-                () -> observer.cluster().inventories(observer.addresses());
+                () ->
+                        observer.cluster()
+                                .recordsInOutage(
+                                        observer.addresses(),
+                                        Optional.of(before.entries().keySet()));
         List<String> found = new ArrayList<>();
         for (var node : observer.retry("every node's records", reading).entrySet()) {
             Inventory now = node.getValue();

@@ -288,12 +288,26 @@ final class RestartPlan {
         add(ClientAccess.ADMIT, Outage.END);
         addIf(facts.is(ROLLBACK), SingleServerData.RELEASE_OLD_JOB);
         add(Readiness.AWAIT_READY, CatchUp.REFRESH_LISTS, EphemeralSnapshot.RESTORE_EDITS);
+        addIf(facts.has(CONFIGS), ConfigReads.READ);
         addIf(!goesBack(), Readiness.REQUIRE_FINGERPRINT);
         settle();
     }
 
+    /** A server of a cluster on Derby that lacks config files is restarted within the outage. */
+    private boolean mayNeedRepair() {
+        return facts.has(Condition.OFFLINE) && !facts.has(Condition.MYSQL);
+    }
+
     private void convertConfigs() {
         addIf(mayUseMysqlOn3x(), goesBack() ? DefaultNamespace.RETURN : DefaultNamespace.CONVERT);
+    }
+
+    /** With the betas in their new table, the servers of Nacos 2.5 can start together. */
+    private boolean copiesOnlyBetas() {
+        return facts.has(Condition.MYSQL)
+                && !Trait.NACOS_3.test(step.to())
+                && Trait.HAS_GRAY_TABLE.test(step.to())
+                && !Trait.HAS_GRAY_TABLE.test(step.from());
     }
 
     /** The rollback of a job that has ended does not know the database. */
@@ -322,7 +336,7 @@ final class RestartPlan {
         addIf(goesBack() && facts.has(Condition.OFFLINE), DoubleWrite.KEEP_CLOSED);
         addIf(goesBack(), SingleServerData.VERIFY_RECORDS);
         add(goesBack() ? RecordComparison.TRY_COMPARE : RecordComparison.COMPARE);
-        addIf(facts.has(CONFIGS), ConfigReads.READ);
+        addIf(facts.has(CONFIGS), mayNeedRepair() ? ConfigReads.READ : ConfigReads.READ_OLDEST);
         addIf(
                 facts.has(Condition.OFFLINE) && facts.is(UPGRADE),
                 ClusterTransfer.COMPARE,
@@ -350,6 +364,7 @@ final class RestartPlan {
         addIf(facts.is(UPGRADE), ClusterTransfer.CONVERT);
         addIf(keepsTargetsWrites, ClusterTransfer.RETURN);
         convertConfigs();
+        addIf(facts.is(UPGRADE) && copiesOnlyBetas(), DefaultNamespace.CONVERT);
         addIf(goesBack(), AllServers.command(CommandName.PUT_BACK, Stage.STOPPED));
         add(AllServers.START, Readiness.AWAIT_SERVING);
         addIf(facts.has(CONFIGS) && !facts.is(UNDO), AllServers.ADOPT_HISTORY);
@@ -359,6 +374,7 @@ final class RestartPlan {
         add(EphemeralSnapshot.RESTORE, AllServers.ADMIT, Outage.END);
         addIf(facts.is(ROLLBACK), SingleServerData.RELEASE_OLD_JOB);
         add(EphemeralSnapshot.RESTORE_EDITS, AllServers.AWAIT_CLIENTS, Readiness.AWAIT_READY);
+        addIf(facts.has(CONFIGS) && !mayNeedRepair(), ConfigReads.READ);
         addIf(!goesBack(), Readiness.REQUIRE_FINGERPRINT);
         settle();
     }

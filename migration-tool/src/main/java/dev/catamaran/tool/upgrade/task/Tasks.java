@@ -171,7 +171,7 @@ public final class Tasks {
                 .filter(change -> change.kind() != Difference.Kind.ADDED)
                 .forEach(one -> store.log(Agreement.describe(one, "the backup", "the cluster")));
         // the gate of each restart has compared the records, so these changes came in between
-        return "since the backup, clients have added %d records, changed %d and removed %d"
+        return "since the backup, clients have added %d persistent services or instances, changed %d and removed %d"
                 .formatted(
                         count(changes, Difference.Kind.ADDED),
                         count(changes, Difference.Kind.CHANGED),

@@ -32,6 +32,9 @@ public record Event(
         MISSING,
         HARM,
         UNDO,
+        /** From now on, no server admits clients. */
+        OUTAGE_BEGAN,
+        OUTAGE_ENDED,
         /** A run went on with the job; nobody watched since the one before had ended. */
         RESUMED
     }

@@ -139,6 +139,7 @@ match($0, /(GET|HEAD|OPTIONS|POST|PUT|PATCH|DELETE) \//) {
     if (agent == "" && request[3] ~ /^HTTP\/1\.0/ && method != "GET" && path ~ /\/switches$|\/configs?$/) next
 
     reduceQuery(substr(request[2], index(request[2], "?") + 1))
+    if (method == "GET" && agent !~ /^Nacos-/ && request[2] ~ /[?&](accessToken|username)=/) { query = query "&withLogin=true"; form = form "+" }
     if (slash) { query = query "&trailingSlash=true"; form = form "/" }
     # The pattern of Nacos's images before 3.0 ends with the status, the size and the duration.
     if (after ~ /^[-" 0-9]*[0-9] $/ && !isClientCall(path, query)) next

@@ -115,6 +115,27 @@ kept_folders() {
 
 restore_release() { in_home restore_files "$dir/$(kept_name "$1")"; }
 
+# Changes with anything from which edit_settings_for writes a release's settings.
+settings_checksum() {
+    as_user find -L "$home/conf" "$home/plugins" "$1/conf" "$dir"/{settings.json,secret-seed,nacos1/environ} -type f -exec cksum {} + 2>/dev/null |
+        sort | cksum || true
+}
+
+# edit_settings_for RELEASE-FOLDER: does nothing if stage_release has done it with the same files.
+edit_settings_for() {
+    [ "$(as_user cat "$dir/tmp/staged-settings" 2>/dev/null)" != "$(settings_checksum "$1")" ] || return 0
+    catamaran upgrade home edit-settings "$home" --nacos "$1" --address "$address"
+}
+
+# stage_release SERVER: does the slow parts of install_release while the old server still runs.
+stage_release() {
+    local from
+    from=$(home_of "$1")
+    edit_settings_for "$from"
+    settings_checksum "$from" | as_user tee "$dir/tmp/staged-settings" >/dev/null
+    in_home stage_files {.,"$from"}/target/nacos-server.jar
+}
+
 # install_release SERVER LEAST-JAVA JVM-OPTIONS
 install_release() {
     local from runtime assignment
@@ -128,7 +149,7 @@ install_release() {
     elif [ "$runtime" != "$(java_for 8)" ] || script_sets_java; then
         assignment="JAVA_HOME='$runtime'"
     fi
-    catamaran upgrade home edit-settings "$home" --nacos "$from" --address "$address"
+    edit_settings_for "$from"
     as_user sh -ec '{ head -n 1 "$0"; cat; tail -n +2 "$0"; } >"$1"' "$from/$SCRIPT" "$from/$PARKED" <<END
 
 # catamaran: these lines give this release the mode, Java, heap, options and limit of the earlier one.
@@ -140,6 +161,7 @@ JAVA_OPT="\$JAVA_OPT \$given_options $3"
 set -- -m $mode "\$@"
 END
     in_home copy_release "$from" "$dir/$(kept_name "$1")"
+    remove_staged
 }
 
 # put_back LATER-SERVER VERB...: the files go first, which frees room. A running server has both already.

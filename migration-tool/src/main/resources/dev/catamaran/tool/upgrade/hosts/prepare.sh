@@ -117,6 +117,7 @@ prove() {
 # require_replaceable LATER-SERVER: the check may lie days back, and backups have been written since.
 require_replaceable() {
     local found
+    remove_staged
     if found=$(lacks_room); then fail "$found. Free some space, and go on"; fi
     found=$(kept_folders "$1")
     [ -z "$found" ] || fail "an earlier attempt has left $found, which would replace the current files. Move that away, and go on"

@@ -6,7 +6,7 @@ PARKED=bin/startup-nacos.sh
 
 # A copy that has filled the disk is removed, so that the undo has room.
 in_home() {
-    as_user bash -euc "$(declare -f write_synced copy_attributes replace_file "$1"; declare -p dir SCRIPT PARKED)"'
+    as_user bash -euc "$(declare -f write_synced staged_copy copy_attributes replace_file "$1"; declare -p dir SCRIPT PARKED)"'
         cd "$0"; unfinished=("$SCRIPT.new"); trap "rm -rf \"\${unfinished[@]}\"" EXIT; "$@"' "$home" "$@"
 }
 
@@ -16,10 +16,20 @@ write_synced() { (umask 077 && dd of="$1" bs=1M conv=fsync status=none); }
 # The mode, and as far as the user may, the owner, group, ACL and SELinux label.
 copy_attributes() { cp -L --attributes-only --preserve=all "$1" "$2"; }
 
+staged_copy() { echo "$dir/tmp/staged-$(stat -Lc %d-%i "$1")"; }
+
+# Copies large files ahead of time, for replace_file. It does without them if there is no room.
+stage_files() {
+    local file
+    for file in "$@"; do write_synced "$(staged_copy "$file")" <"$file" || rm -f "$(staged_copy "$file")"; done
+}
+
+remove_staged() { as_user sh -c 'rm -f "$0"/tmp/staged-*' "$dir"; }
+
 # replace_file FROM TO: a link stays a link. Nothing starts from these files meanwhile, so another
 # user's file is overwritten, which keeps its owner.
 replace_file() {
-    local to exposes=''
+    local to exposes='' rest=$1
     if cmp -s "$1" "$2"; then return; fi
     to=$(readlink -f "$2")
     if [[ $1 = *.properties && -e $to ]] && grep -q '^# catamaran: a secret was added' "$1"; then
@@ -32,13 +42,18 @@ replace_file() {
     fi
     unfinished+=("$to.new")
     rm -f "$to.new"
-    write_synced "$to.new" </dev/null
-    # It gets the attributes while it is empty, and may then be read-only.
+    if cmp -s "$1" "$(staged_copy "$1")"; then
+        mv "$(staged_copy "$1")" "$to.new"
+        rest=/dev/null
+    else
+        write_synced "$to.new" </dev/null
+    fi
+    # It gets the attributes while it holds no secret, and may then be read-only.
     {
         if [ -e "$to" ]; then copy_attributes "$to" "$to.new"; else chmod --reference="$1" "$to.new"; fi
         [ -z "$exposes" ] || chmod o= "$to.new"
-        dd if="$1" bs=1M conv=fsync status=none
-    } >"$to.new"
+        dd if="$rest" bs=1M conv=fsync status=none
+    } >>"$to.new"
     touch -r "$1" "$to.new"
     cmp "$1" "$to.new"
     mv -f "$to.new" "$to"
@@ -102,6 +117,7 @@ restore_files() {
     local file jar=target/nacos-server.jar
     rm -rf "$1.new"
     [ -d "$1" ] || return 0
+    rm -f "$dir"/tmp/staged-*
     # The later jar is only a copy, and emptying it makes room on a full disk.
     while read -r file; do rm -f "$(readlink -f "$file").new"; done <"$1/files"
     if [[ -s $1/$jar && -w $jar ]] && ! cmp -s "$1/$jar" $jar; then : >$jar; fi

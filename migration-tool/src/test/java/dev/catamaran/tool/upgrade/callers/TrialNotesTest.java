@@ -19,6 +19,24 @@ class TrialNotesTest {
         TrialNotes.add(job, lines, logged::add);
 
         assertThat(logged).containsExactly(lines.get(0), lines.get(1), lines.get(0));
-        assertThat(TrialNotes.read(job)).containsExactly(lines.get(1));
+        assertThat(TrialNotes.of(job).lines()).containsExactly(lines.get(1));
+    }
+
+    @Test
+    void theSummaryHasOnlyWhatTheUpgradedServerConfirms() {
+        TrialNotes notes =
+                new TrialNotes(
+                        List.of(
+                                TrialNotes.ofMetrics(List.of("nacos_late{}", "nacos_gone{}")),
+                                TrialNotes.DIFFERS
+                                        + "GET /v1/ns/service drops the header Location."));
+
+        assertThat(notes.summaryLines(() -> "nacos_late 1"))
+                .singleElement()
+                .asString()
+                .contains("nacos_gone")
+                .doesNotContain("nacos_late");
+        assertThat(notes.summaryLines(() -> "")).isEmpty();
+        assertThat(notes.unconfirmed()).singleElement().asString().contains("Location");
     }
 }

@@ -73,7 +73,9 @@ class CallerImpactTest {
 
         accepted.add("fields-changed");
         assertThat(findings("2.2.3", "2.5.5", "3.2.4")).isEmpty();
-        assertThat(CallerImpact.isAccepted(script, accepted)).isTrue();
+        String route = CallerImpact.route(script);
+        assertThat(CallerImpact.mayBeChanged(route, "allIPs", accepted)).isTrue();
+        assertThat(CallerImpact.mayBeChanged(route, "neverNamed", accepted)).isFalse();
     }
 
     @Test
@@ -238,7 +240,9 @@ class CallerImpactTest {
 
         accepted.add("route-removed");
         assertThat(findings("1.4.3", "3.0.3")).isEmpty();
-        assertThat(calls).allMatch(call -> CallerImpact.isAccepted(call, accepted));
+        assertThat(CallerImpact.mayBeRemoved("GET /v1/console/namespaces", accepted)).isTrue();
+        assertThat(CallerImpact.mayBeRemoved("GET /prometheus/namespaceId/dev", accepted))
+                .isFalse();
     }
 
     @Test

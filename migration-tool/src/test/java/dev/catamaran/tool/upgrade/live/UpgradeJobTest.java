@@ -86,7 +86,8 @@ class UpgradeJobTest {
                                 "here",
                                 Set.of(TrafficControl.NO_FILTER),
                                 step -> false,
-                                false));
+                                false),
+                        "upgrade.yaml");
     }
 
     @Test
@@ -186,7 +187,8 @@ class UpgradeJobTest {
                                     "here",
                                     Set.of(TrafficControl.NO_FILTER),
                                     step -> false,
-                                    false));
+                                    false),
+                            "upgrade.yaml");
 
             assertThat(ending.job()).isEqualTo(id);
             assertThat(ending.result().outcome())

@@ -22,6 +22,7 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -49,6 +50,7 @@ class ReplayTest {
                         Credentials.NONE);
         volatile boolean takesAnyTenant = true;
         volatile String lastModified = "1";
+        volatile int servicesStatus = 200;
         volatile String services = "{}";
         volatile String servicesType = "application/json";
 
@@ -58,7 +60,7 @@ class ReplayTest {
                     "/v1/ns/service/list",
                     exchange -> {
                         exchange.getResponseHeaders().add("Content-Type", servicesType);
-                        exchange.sendResponseHeaders(200, 0);
+                        exchange.sendResponseHeaders(servicesStatus, 0);
                         exchange.getResponseBody().write(services.getBytes(UTF_8));
                         exchange.close();
                     });
@@ -338,5 +340,21 @@ class ReplayTest {
         TrialComparison.requireDefaultNamespace(from, from);
         assertThatThrownBy(() -> TrialComparison.requireDefaultNamespace(from, to))
                 .hasMessageContainingAll("'PUBLIC'", "DBA");
+    }
+
+    @Test
+    void aRouteThatBeginsToNeedALoginIsRefusedThoughRemovedRoutesAreAccepted() throws Exception {
+        ReadRequest logged = new ReadRequest("/v1/ns/service/list", Map.of());
+        ReadSample sample =
+                new ReadSample(
+                        List.of(new ReadSample.Read(logged, "called by b", "", false)),
+                        Set.of("route-removed"));
+        Replay replay = new Replay(running.client, sample, List.of(), new VirtualTime());
+
+        trial.servicesStatus = 403;
+        assertThatThrownBy(() -> compare(replay, true))
+                .hasMessageContainingAll("403 instead of 200 without a login", "called by b");
+        trial.servicesStatus = 410;
+        assertThat(compare(replay, true)).startsWith(Replay.SUMMARY);
     }
 }

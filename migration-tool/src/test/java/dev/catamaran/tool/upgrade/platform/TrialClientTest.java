@@ -29,12 +29,11 @@ class TrialClientTest {
     }
 
     @Test
-    void anAcceptedDifferenceIsLeftOutAndOtherReadsStay() {
+    void aReadIsReplayedEvenIfItsRouteMayBeRemoved() {
         assertThat(replayed())
                 .containsExactly(
                         "/v1/console/namespaces", "/v1/cs/configs", "/v1/ns/instance/list");
-        assertThat(replayed("route-removed"))
-                .containsExactly("/v1/cs/configs", "/v1/ns/instance/list");
+        assertThat(replayed("route-removed")).isEqualTo(replayed());
     }
 
     @Test

@@ -8,12 +8,16 @@ import dev.catamaran.tool.upgrade.driver.Driver.Outcome;
 import dev.catamaran.tool.upgrade.driver.Driver.Result;
 import dev.catamaran.tool.upgrade.job.JobProgress;
 import dev.catamaran.tool.upgrade.job.JobProgress.StepResult;
+import dev.catamaran.tool.upgrade.job.JobSpec;
+import dev.catamaran.tool.upgrade.language.Language;
+import dev.catamaran.tool.upgrade.plan.CheckResult;
 import dev.catamaran.tool.upgrade.plan.Step;
 import dev.catamaran.tool.upgrade.watch.Event;
 import dev.catamaran.tool.upgrade.watch.Impact;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class UpgradeReportTest {
@@ -50,8 +54,9 @@ class UpgradeReportTest {
                         new Result(outcome, "", progress),
                         events,
                         List.of("A unit stays."),
-                        List.of())
-                .html("catamaran 1", Instant.EPOCH);
+                        List.of(),
+                        "upgrade.yaml")
+                .html("catamaran 1", Instant.EPOCH, Language.EN);
     }
 
     @Test
@@ -90,7 +95,7 @@ class UpgradeReportTest {
                         "Next",
                         ">all servers<",
                         ">a<",
-                        "nacos1-1: ",
+                        "<title>nacos1-1",
                         "y='44'",
                         "<circle",
                         "cy='69'")
@@ -124,20 +129,47 @@ class UpgradeReportTest {
     }
 
     @Test
-    void anInterruptIsUrgentOnlyInAStepThatCanStopAServer() {
-        assertThat(afterInterruptOf(Step.Kind.RESTART)).contains("a server may be stopped");
-        assertThat(afterInterruptOf(Step.Kind.AWAIT_TOKENS)).contains("when you are ready");
+    void theChartDrawsTheOutage() {
+        List<Event> outage =
+                List.of(
+                        Event.of(50_000, Event.Kind.OUTAGE_BEGAN, ""),
+                        Event.of(62_000, Event.Kind.OUTAGE_ENDED, ""));
+
+        assertThat(html(Outcome.UPGRADED, outage)).contains("<title>outage: 12 s</title>");
     }
 
-    private static String afterInterruptOf(Step.Kind kind) {
-        JobProgress progress =
-                JobProgress.of(
-                                Simulation.spec(Strategy.ROLLING, "", ""),
-                                List.of(Step.of(Step.Kind.PREFLIGHT), Step.of(kind)))
+    @Test
+    void whatChangedForUsersComesFirst() {
+        JobSpec spec =
+                new JobSpec(
+                        JobSpec.Purpose.UPGRADE,
+                        Strategy.SINGLE,
+                        "2.2.3",
+                        "3.3.2",
+                        JobSpec.Database.NONE,
+                        "",
+                        Set.of("route-removed"));
+        JobProgress job =
+                JobProgress.of(spec, List.of(Step.of(Step.Kind.PREFLIGHT)))
                         .withDone(new StepResult("preflight", "", 0, 1, ""));
-        return String.join(
-                "\n",
+        List<Event> notes =
+                List.of(
+                        Event.of(0, Event.Kind.NOTE, CheckResult.ACCEPTED + "a route is gone."),
+                        Event.of(0, Event.Kind.NOTE, "Something routine."));
+
+        List<String> lines =
                 RunSummary.lines(
-                        new Result(Outcome.INTERRUPTED, "", progress), List.of(), List.of()));
+                        new Result(Outcome.UPGRADED, "", job),
+                        1,
+                        notes,
+                        UserChanges.lines(spec, notes, true));
+
+        assertThat(String.join("\n", lines))
+                .startsWith("Changed:")
+                .containsSubsequence(
+                        "8080", "v1 and v2", "route-removed", "a route is gone", "Compared:")
+                .doesNotContain("routine");
+        assertThat(UserChanges.lines(spec, List.of(), false))
+                .noneMatch(line -> line.contains("v1"));
     }
 }

@@ -2,9 +2,12 @@ package dev.catamaran.tool.live.nacos.replay;
 
 import dev.catamaran.registry.records.InstanceKey;
 import dev.catamaran.registry.records.ServiceKey;
+import dev.catamaran.tool.live.nacos.LiveServer;
 import dev.catamaran.tool.live.nacos.ServerCall;
+import dev.catamaran.tool.live.nacos.ServerKind;
 import dev.catamaran.tool.live.nacos.ServerReply;
 import dev.catamaran.tool.model.config.ConfigKey;
+import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -41,6 +44,11 @@ public record ReadRequest(String path, Map<String, String> parameters) {
         return new ReadRequest(
                 CONFIG_V1,
                 Map.of("tenant", key.namespace(), "group", key.group(), "dataId", key.dataId()));
+    }
+
+    /** Whether a server has the v1 API, by itself or by a plugin. */
+    public static boolean isV1Served(LiveServer server, ServerKind kind) throws IOException {
+        return !kind.isV3() || !server.probe(of(new ConfigKey("", "", "")).call()).isNoRoute();
     }
 
     public boolean canBeReplayed() {
