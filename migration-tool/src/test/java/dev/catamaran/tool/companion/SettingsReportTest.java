@@ -644,10 +644,8 @@ class SettingsReportTest {
 
         assertThat(file)
                 .content()
-                .containsOnlyOnce(
-                        "<logger name=\"com.alibaba.nacos.core\" level=\"WARN\"/>\n"
-                                + "</configuration>")
-                .containsOnlyOnce("<logger");
+                .containsOnlyOnce("<logger name=\"com.alibaba.nacos.core\" level=\"WARN\"/>")
+                .containsOnlyOnce("remote.client\" level=\"OFF\"/>\n</configuration>");
     }
 
     private Path writeFor3(ProcessSettings process, boolean inPlace) throws Exception {

@@ -128,6 +128,7 @@ class ReleasedJobTest {
                     run.files.put(file, JSON.treeToValue(stored, file.type()));
                 }
             }
+            run.read(Saved.CONTENT).ifPresent(run.cluster.content::continueHistoryOf);
             Driver.Result result = job.run(run);
             // before 0.3.0 no driver saved the operators' edits, so none can be restored
             run.cluster.restarts.offline |= !moments.get(i).at("/files/baseline.json").has("edits");

@@ -157,4 +157,9 @@ final class SimulatedContent implements ContentClient {
     public void export(String address, ExportHeader header, Path file) {
         throw new UnsupportedOperationException("simulated configs have no content");
     }
+
+    /** A reading by an earlier driver is dated by a history that may have had more entries. */
+    void continueHistoryOf(Content reading) {
+        historyId = Math.max(historyId, reading.historyId());
+    }
 }

@@ -168,7 +168,13 @@ final class UpgradeRun {
         return session.accepted().stream()
                 .sorted()
                 .map(key -> " --accept " + key)
-                .collect(Collectors.joining("", session.source() + journals.again(), ""));
+                .collect(
+                        Collectors.joining(
+                                "",
+                                session.source() + journals.again(),
+                                common.language() == Language.EN
+                                        ? ""
+                                        : " --lang " + common.language().key()));
     }
 
     /** The Job has no terminal, so it pauses before FINALIZED, and the question is asked here. */

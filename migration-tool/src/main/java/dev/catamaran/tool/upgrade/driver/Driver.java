@@ -27,6 +27,7 @@ import dev.catamaran.tool.upgrade.task.Options;
 import dev.catamaran.tool.upgrade.task.Run;
 import dev.catamaran.tool.upgrade.task.Task;
 import dev.catamaran.tool.upgrade.watch.Event;
+import dev.catamaran.tool.upgrade.watch.Expectation;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -281,7 +282,8 @@ public final class Driver {
                 canaries.requireNoOtherDriver();
                 canaries.renewLock();
             }
-            watcher.watch(step);
+            watcher.watch(
+                    step, Outage.isOpen(job.progress()) ? Expectation.OUTAGE : Expectation.CALM);
             if (undoesHarm()) {
                 watcher.alarm().arm();
             }

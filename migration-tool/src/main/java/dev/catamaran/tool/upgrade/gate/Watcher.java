@@ -84,10 +84,15 @@ public final class Watcher {
     }
 
     /** Watches from now on, as a step begins. */
-    public synchronized void watch(Step next) {
+    public void watch(Step next) {
+        watch(next, Expectation.CALM);
+    }
+
+    /** The same for a step that a run resumes in the middle of a disturbance. */
+    public synchronized void watch(Step next, Expectation atFirst) {
         step = next;
         replaced = "";
-        expected = Expectation.CALM;
+        expected = atFirst;
         alarm.unfollow();
         meter.takeGaps();
         if (stop == null) {
