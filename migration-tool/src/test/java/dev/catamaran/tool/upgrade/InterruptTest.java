@@ -20,14 +20,22 @@ import org.junit.jupiter.params.provider.EnumSource;
 class InterruptTest {
 
     @ParameterizedTest
-    @EnumSource(names = {"SINGLE", "SINGLE_ROLLBACK", "OFFLINE"})
+    @EnumSource(names = {"SINGLE", "OFFLINE"})
     void atEveryChangeOfAnOutage(SimulatedJob job) {
         interruptAtEveryChange(job);
     }
 
     @Tag("full")
     @ParameterizedTest
-    @EnumSource(names = {"OFFLINE_ROLLBACK", "ROLLING", "ROLLING_ROLLBACK", "RESTART", "STAGED"})
+    @EnumSource(
+            names = {
+                "SINGLE_ROLLBACK",
+                "OFFLINE_ROLLBACK",
+                "ROLLING",
+                "ROLLING_ROLLBACK",
+                "RESTART",
+                "STAGED"
+            })
     void atEveryChangeOfTheOtherJobs(SimulatedJob job) {
         interruptAtEveryChange(job);
     }
