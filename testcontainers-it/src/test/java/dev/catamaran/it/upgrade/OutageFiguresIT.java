@@ -52,10 +52,10 @@ class OutageFiguresIT {
             DROP TABLE numbers;
             """;
 
-    /** Port 22 of a host's own loopback answers Nacos's probes. */
+    /** A host's own loopback refuses Nacos's probes at once. */
     private static final String REGISTRATION =
             "url ="
-                + " http://%s/nacos/v1/ns/instance?ephemeral=false&namespaceId=team-%d&serviceName=db-%d&ip=127.25.%d.%d&port=22%n";
+                + " http://%s/nacos/v1/ns/instance?ephemeral=false&namespaceId=team-%d&serviceName=db-%d&ip=127.25.%d.%d&port=9%n";
 
     /** Prints the time of every read that any server answers. A filtered call soon gives up. */
     private static final String CLIENT =
