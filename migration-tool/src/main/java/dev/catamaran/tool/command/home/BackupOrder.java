@@ -2,6 +2,7 @@ package dev.catamaran.tool.command.home;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.catamaran.registry.settings.NacosProperties;
 import dev.catamaran.tool.backup.Backup;
 import dev.catamaran.tool.backup.BackupRun;
 import dev.catamaran.tool.backup.BackupStore;
@@ -12,6 +13,7 @@ import dev.catamaran.tool.model.Finding;
 import dev.catamaran.tool.rebuild.disk.Watch;
 import dev.catamaran.tool.schema.DatabaseSettings;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
@@ -84,21 +86,29 @@ record BackupOrder(Path home, Path to) implements HomeOrder {
         }
     }
 
-    /** Says so if the home's settings name a database, of which a backup holds nothing. */
+    /** Warns that a backup holds nothing of a database, unless the home is known to use none. */
     List<Finding> uncovered() {
+        if (NacosProperties.FILES.stream().map(home::resolve).allMatch(Files::notExists)) {
+            return List.of();
+        }
+        String what;
         try {
             if (DatabaseSettings.read(home, System.getenv()).embedded()) {
                 return List.of();
             }
+            what =
+                    "this server keeps its configs and users in a database, and the backup holds"
+                            + " none of them";
         } catch (IOException unreadable) {
-            // a home without settings is no Nacos that could name a database
-            return List.of();
+            what =
+                    "this server may use a database, which the backup does not cover. Its settings"
+                            + " cannot be read: "
+                            + unreadable.getMessage();
         }
         return List.of(
                 Finding.warns(
                         "database-not-covered",
-                        "this server keeps its configs and users in a database, and the backup"
-                                + " holds none of them",
+                        what,
                         home.toString(),
                         "Also dump that database: catamaran schema dump --home HOME --out FILE"));
     }
