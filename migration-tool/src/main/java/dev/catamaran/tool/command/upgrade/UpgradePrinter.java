@@ -16,7 +16,7 @@ import dev.catamaran.tool.upgrade.port.OwnDefinition;
 import dev.catamaran.tool.upgrade.process.ProgressTimer;
 import dev.catamaran.tool.upgrade.report.NextCommands;
 import dev.catamaran.tool.upgrade.report.UpgradeReport;
-import dev.catamaran.tool.upgrade.report.UserChanges;
+import dev.catamaran.tool.upgrade.report.UserVisibleChanges;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.LocalTime;
@@ -104,7 +104,10 @@ record UpgradePrinter(CommandSpec verb, boolean json, Language language, Progres
                 "This job has ended, and another follows. "
                         + UpgradeReport.headline(ending.result()));
         ending.summary().stream()
-                .filter(line -> line.startsWith("Security:  closed") || UserChanges.isLine(line))
+                .filter(
+                        line ->
+                                line.startsWith("Security:  closed")
+                                        || UserVisibleChanges.isLine(line))
                 .forEach(this::progress);
         ending.report().ifPresent(page -> progress("Its report: " + page));
     }

@@ -25,8 +25,8 @@ public enum Language {
                 : text.lines()
                         .map(
                                 line ->
-                                        Phrases.CHINESE.translate(line)
-                                                + ChineseFindings.explain(line))
+                                        TranslationCatalog.CHINESE.translate(line)
+                                                + ChineseFindingExplanations.explain(line))
                         .collect(Collectors.joining("\n"));
     }
 }

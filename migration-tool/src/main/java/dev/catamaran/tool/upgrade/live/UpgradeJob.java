@@ -25,7 +25,7 @@ import dev.catamaran.tool.upgrade.port.Platform;
 import dev.catamaran.tool.upgrade.port.StepFailedException;
 import dev.catamaran.tool.upgrade.process.GitIgnore;
 import dev.catamaran.tool.upgrade.report.UpgradeReport;
-import dev.catamaran.tool.upgrade.report.UserChanges;
+import dev.catamaran.tool.upgrade.report.UserVisibleChanges;
 import dev.catamaran.tool.upgrade.task.Options;
 import dev.catamaran.tool.upgrade.watch.Event;
 import java.io.IOException;
@@ -252,7 +252,7 @@ public record UpgradeJob(
         List<String> lines = new ArrayList<>();
         if (upgraded) {
             TrialNotes trial = TrialNotes.of(folder);
-            lines.addAll(UserChanges.lines(result.progress().spec(), events, lacksOldApi()));
+            lines.addAll(UserVisibleChanges.lines(result.progress().spec(), events, lacksOldApi()));
             lines.addAll(trial.summaryLines(this::metrics));
             trial.unconfirmed().forEach(note -> events.add(Event.of(0, Event.Kind.NOTE, note)));
         }

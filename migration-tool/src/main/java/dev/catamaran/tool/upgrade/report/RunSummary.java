@@ -67,7 +67,8 @@ final class RunSummary {
                 .flatMap(step -> PAUSE.matcher(step.summary()).results())
                 .forEach(pause -> lines.add(lines.size() - 1, "Security:  " + pause.group() + "."));
         Map<Boolean, List<String>> forUsers =
-                platformLines.stream().collect(Collectors.partitioningBy(UserChanges::isLine));
+                platformLines.stream()
+                        .collect(Collectors.partitioningBy(UserVisibleChanges::isLine));
         lines.addAll(lines.size() - 1, forUsers.getOrDefault(false, List.of()));
         lines.addAll(0, forUsers.getOrDefault(true, List.of()));
         events.stream()

@@ -162,14 +162,14 @@ class UpgradeReportTest {
                         new Result(Outcome.UPGRADED, "", job),
                         1,
                         notes,
-                        UserChanges.lines(spec, notes, true));
+                        UserVisibleChanges.lines(spec, notes, true));
 
         assertThat(String.join("\n", lines))
                 .startsWith("Changed:")
                 .containsSubsequence(
                         "8080", "v1 and v2", "route-removed", "a route is gone", "Compared:")
                 .doesNotContain("routine");
-        assertThat(UserChanges.lines(spec, List.of(), false))
+        assertThat(UserVisibleChanges.lines(spec, List.of(), false))
                 .noneMatch(line -> line.contains("v1"));
     }
 }

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  * Translates finished English lines by templates. That also covers the lines that a journal has
  * stored, in any release. The resource {@code language/zh.txt} explains the templates.
  */
-record Phrases(List<Phrases.Phrase> all) {
+record TranslationCatalog(List<TranslationCatalog.Phrase> all) {
 
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{[a-z]?}|\\(s\\)");
     private static final Pattern REFERENCE = Pattern.compile("\\{(\\d)}");
@@ -34,7 +34,7 @@ record Phrases(List<Phrases.Phrase> all) {
     /** A longer line is a quoted log, and would be slow to match. */
     private static final int MAX_CHARS = 2_000;
 
-    static final Phrases CHINESE = parse(Resources.text("language/zh.txt"));
+    static final TranslationCatalog CHINESE = parse(Resources.text("language/zh.txt"));
 
     /**
      * A template and its translation.
@@ -43,8 +43,8 @@ record Phrases(List<Phrases.Phrase> all) {
      */
     record Phrase(Pattern english, List<Boolean> nested, String translation) {}
 
-    static Phrases parse(String text) {
-        return new Phrases(
+    static TranslationCatalog parse(String text) {
+        return new TranslationCatalog(
                 text.lines()
                         .filter(line -> !line.isBlank() && !line.startsWith("#"))
                         .map(line -> line.split(" => ", 2))

@@ -7,13 +7,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Explains a finding by its row in docs/tool/findings.zh-CN.md, which the build packs. */
-final class ChineseFindings {
+final class ChineseFindingExplanations {
 
     private static final Pattern FINDING = Pattern.compile("  ([a-z][a-z0-9-]+)( at \\S+)?: ");
     private static final Pattern ID = Pattern.compile("`([^`]+)`");
     private static final Map<String, String> EXPLANATIONS = read();
 
-    private ChineseFindings() {}
+    private ChineseFindingExplanations() {}
 
     /** The lines to add below one that names a finding; empty for any other line. */
     static String explain(String line) {

@@ -10,12 +10,12 @@ import java.util.List;
 import java.util.TreeSet;
 
 /** The summary's lines on what a finished upgrade has changed for those who use Nacos. Pure. */
-public final class UserChanges {
+public final class UserVisibleChanges {
 
     private static final String CHANGED = "Changed:   ";
     private static final String ACCEPTED = "Accepted:  ";
 
-    private UserChanges() {}
+    private UserVisibleChanges() {}
 
     /**
      * Describes an upgrade.
