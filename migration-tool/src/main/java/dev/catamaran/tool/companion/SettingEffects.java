@@ -14,7 +14,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -62,7 +61,8 @@ public final class SettingEffects {
                     Map.of("true", REQUIRED, "false", "not required")
                             .getOrDefault(state.path("login_page_enabled").asString(""), ""));
         }
-        effects.put(LIFETIME, lifetime(server));
+        Duration lifetime = server.steadyTokenLifetime();
+        effects.put(LIFETIME, lifetime.isZero() ? "" : lifetime.toSeconds() + " s");
         effects.values().removeIf(String::isEmpty);
         return effects;
     }
@@ -72,18 +72,6 @@ public final class SettingEffects {
         try (LiveServer anonymous = new LiveServer(address, Credentials.NONE)) {
             return anonymous.probe(ClusterApi.selfOn3x()).isForbidden();
         }
-    }
-
-    /** With its token cache on, a server tells only what is left of a token, and that falls. */
-    private static String lifetime(LiveServer server) throws IOException, InterruptedException {
-        if (server.token().isEmpty()) {
-            return "";
-        }
-        Duration first = server.tokenLifetime();
-        TimeUnit.MILLISECONDS.sleep(1_000);
-        return !first.isZero() && first.equals(server.tokenLifetime())
-                ? first.toSeconds() + " s"
-                : "";
     }
 
     /** The effects that both servers tell and that differ, each in a sentence. */

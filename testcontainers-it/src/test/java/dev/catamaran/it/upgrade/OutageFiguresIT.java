@@ -4,6 +4,7 @@ import static dev.catamaran.it.upgrade.DriverCli.FILE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.catamaran.it.ReleasedBuild;
 import dev.catamaran.it.report.InSuite;
 import dev.catamaran.it.report.Suite;
 import dev.catamaran.it.report.Witness;
@@ -16,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -57,13 +59,18 @@ class OutageFiguresIT {
             "url ="
                 + " http://%s/nacos/v1/ns/instance?ephemeral=false&namespaceId=team-%d&serviceName=db-%d&ip=127.25.%d.%d&port=9%n";
 
-    /** Prints the time of every read that any server answers. A filtered call soon gives up. */
+    /**
+     * Prints each time at which any server gives both a config and a list of instances. A filtered
+     * call soon gives up.
+     */
     private static final String CLIENT =
             """
+            get() { curl --noproxy '*' -fs --connect-timeout 0.3 -m 9 -A Catamaran-Test "http://$server/nacos/v1/$1"; }
             while sleep 0.1; do
                 for server; do
-                    curl --noproxy '*' -fs --connect-timeout 0.3 -m 9 -o /dev/null -A Catamaran-Test \
-                        "http://$server/nacos/v1/cs/configs?tenant=team-0&group=G&dataId=app-0" && date +%s%3N && break
+                    get 'cs/configs?tenant=team-0&group=G&dataId=app-0' >/dev/null &&
+                        get 'ns/instance/list?namespaceId=team-0&serviceName=db-0' | grep -q 127.25.0.1 &&
+                        date +%s%3N && break
                 done
             done
             """;
@@ -72,10 +79,12 @@ class OutageFiguresIT {
 
     @ParameterizedTest(name = "{0}-{1}")
     @CsvSource({"single, 1", "single, 25", "offline, 1", "offline, 25"})
-    void besideAPlainRestart(String strategy, int scale) throws IOException {
+    void besideAPlainRestart(String strategy, int scale) throws IOException, InterruptedException {
         String name = strategy + "-" + scale;
         Supplies.assume(
                 name.matches(System.getProperty("catamaran.it.outages", ".*")), "not selected");
+        Optional<Path> released =
+                name.equals("single-1") ? Optional.of(ReleasedBuild.checkout()) : Optional.empty();
         String row = "outage-%s,hosts-in-place,%s,forward,1.4.8,2.5.5,,logins=off small stock";
         HostsSetup run = new HostsSetup(Scenario.parse(row.formatted(name, strategy)));
         run.measure(
@@ -90,7 +99,12 @@ class OutageFiguresIT {
                         fill(run, scale);
                         run.init(run.row.to());
                         for (int round = 0; round < ROUNDS; round++) {
-                            measureRound(run, answers, round == 0);
+                            measureRound(run, answers);
+                        }
+                        if (released.isPresent()) {
+                            run.use(released.get());
+                            run.init(run.row.to());
+                            timeReleasedBuild(run, answers);
                         }
                     } finally {
                         client.descendants().forEach(ProcessHandle::destroy);
@@ -121,10 +135,26 @@ class OutageFiguresIT {
         Hosts.execute(run.asOperator(List.of("sh", "-c", curl, file.toString())));
     }
 
-    private void measureRound(HostsSetup run, Path answers, boolean isFirst) throws IOException {
+    /** Returns the seconds of a plain stop. As in the runbook, a check precedes the upgrade. */
+    private double restartAndCheck(HostsSetup run, Path answers, String build) throws IOException {
         double stop = seconds(() -> stop(run));
         start(run, answers);
-        new Recorder().idle(Duration.ofSeconds(20));
+        new Recorder().idle(Duration.ofSeconds(10));
+        add(build + "the check, s", seconds(() -> run.driver.expect(0, "upgrade", "check", FILE)));
+        return stop;
+    }
+
+    private void timeReleasedBuild(HostsSetup run, Path answers) throws IOException {
+        restartAndCheck(run, answers, "0.6.0: ");
+        long beganMs = System.currentTimeMillis();
+        run.driver.expect(0, "upgrade", FILE, "--yes");
+        Gap outage = longestGap(answers, beganMs);
+        add("0.6.0: up to the first stop, s", (outage.fromMs() - beganMs) / 1000.0);
+        add("0.6.0: the outage that a client saw, s", outage.seconds());
+    }
+
+    private void measureRound(HostsSetup run, Path answers) throws IOException {
+        double stop = restartAndCheck(run, answers, "");
 
         long beganMs = System.currentTimeMillis();
         AtomicLong peak = new AtomicLong();
@@ -146,9 +176,7 @@ class OutageFiguresIT {
         add("the outage that a client saw, s", outage.seconds());
         add("the outage that the summary reports, s", Double.parseDouble(reported.group(1)));
         add("the outage, beside a plain stop and start", outage.seconds() / (stop + start));
-        add(
-                isFirst ? "up to the first stop, s" : "the same with the programs in place, s",
-                (outage.fromMs() - beganMs) / 1000.0);
+        add("up to the first stop, s", (outage.fromMs() - beganMs) / 1000.0);
 
         long backMs = System.currentTimeMillis();
         run.driver.expect(0, memory, "upgrade", "rollback", FILE, "--yes");

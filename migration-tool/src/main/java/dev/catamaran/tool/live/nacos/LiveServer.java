@@ -233,6 +233,12 @@ public final class LiveServer implements AutoCloseable {
         return Duration.ofSeconds(login.lifetimeSeconds());
     }
 
+    /** The configured lifetime of tokens; zero if the server does not tell it. */
+    public Duration steadyTokenLifetime() throws IOException, InterruptedException {
+        locate();
+        return Duration.ofSeconds(login.steadyLifetimeSeconds());
+    }
+
     /** From now on, a call that would exceed this rate waits. Retries count too. */
     public void limitRate(int callsPerSecond) {
         rate = RateLimiter.smoothBuilder(callsPerSecond, Duration.ofSeconds(1)).build();

@@ -32,7 +32,8 @@ public final class Login {
     private final Sender sender;
     private String token = "";
     private long renewAtNanos;
-    private long lifetimeSeconds;
+    private volatile long lifetimeSeconds;
+    private volatile long loggedInAtNanos;
 
     Login(Supplier<Credentials> credentials, Sender sender) {
         this.credentials = credentials;
@@ -54,6 +55,23 @@ public final class Login {
     synchronized long lifetimeSeconds() throws IOException {
         logIn();
         return lifetimeSeconds;
+    }
+
+    /**
+     * The same if two logins, at least a second apart, are told the same, and else zero. With its
+     * token cache on, a server tells only what is left of a token, and that falls.
+     */
+    long steadyLifetimeSeconds() throws IOException, InterruptedException {
+        // the first of the two may be from before a change of the setting
+        for (int attempt = 0; attempt < 2 && !token().isEmpty(); attempt++) {
+            long earlier = lifetimeSeconds;
+            TimeUnit.NANOSECONDS.sleep(
+                    loggedInAtNanos + TimeUnit.SECONDS.toNanos(1) - System.nanoTime());
+            if (lifetimeSeconds() == earlier) {
+                return earlier;
+            }
+        }
+        return 0;
     }
 
     /** Another token, after this answer refused the last one. */
@@ -114,6 +132,7 @@ public final class Login {
                 token = lacksToken ? NO_TOKEN : fresh;
                 long ttl = json.path("tokenTtl").asLong(DEFAULT_TTL_SECONDS);
                 lifetimeSeconds = lacksToken ? 0 : ttl;
+                loggedInAtNanos = System.nanoTime();
                 renewAtNanos =
                         System.nanoTime() + (long) (TimeUnit.SECONDS.toNanos(ttl) * LIFE_USED);
                 return;

@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Checks that the database which the next servers would use holds what the running one serves. The
- * server is read before and after the database, and only what stayed the same is compared.
+ * Checks that the database which the next servers would use holds what the running one serves. If
+ * they differ, the server is read again, and only what stayed the same counts.
  */
 public final class StoreCheck {
     private final Observer observer;
@@ -65,7 +65,15 @@ public final class StoreCheck {
     /** Judges the digests of each node's database. */
     public CheckResult end(Map<String, Set<String>> stores)
             throws StepFailedException, InterruptedException {
-        Optional<Content> after = before.isEmpty() || stores.isEmpty() ? Optional.empty() : read();
+        Optional<Content> after = before.filter(any -> !stores.isEmpty());
+        if (after.filter(
+                        first ->
+                                stores.values().stream()
+                                        .anyMatch(
+                                                store -> !first.lackingIn(store, first).isEmpty()))
+                .isPresent()) {
+            after = read();
+        }
         if (!unreadable.isEmpty()) {
             String remedy =
                     "give the driver an administrator's credentials. To upgrade without comparing"

@@ -4,6 +4,7 @@ import dev.catamaran.judgement.MemberVersion;
 import dev.catamaran.tool.companion.Nacos3Settings;
 import dev.catamaran.tool.companion.SecurityNotes;
 import dev.catamaran.tool.companion.SettingsReport;
+import dev.catamaran.tool.live.Parallel;
 import dev.catamaran.tool.release.Advisory;
 import dev.catamaran.tool.release.NacosReleases;
 import dev.catamaran.tool.release.ReleaseDifferences;
@@ -90,6 +91,14 @@ public record UpgradeCheck(
         }
         ClusterState cluster = states.get(0);
         boolean healthy = findings.isEmpty();
+        // Nacos takes seconds to name the listeners of configs
+        Parallel.Reading<List<Client>> clients =
+                observer.ticker()
+                        .begin(
+                                () ->
+                                        healthy
+                                                ? observer.cluster().clients(observer.addresses())
+                                                : List.of());
         Map<String, Inventory> reading = new HashMap<>();
         List<String> differences = healthy ? differences(limit, reading) : List.of();
         Optional<Inventory> inventory =
@@ -149,11 +158,7 @@ public record UpgradeCheck(
                                 .flatMap(Inventory::instances)
                                 .map(instance -> instance.key().ip())
                                 .collect(Collectors.toSet());
-                listed =
-                        Optional.of(
-                                accessLog.identify(
-                                        observer.cluster().clients(observer.file().addresses()),
-                                        providers));
+                listed = Optional.of(accessLog.identify(clients.get(), providers));
                 result =
                         result.and(describe(listed.get()))
                                 .withNotes(unfiltered(listed.get(), accessLog));

@@ -39,9 +39,9 @@ record FingerprintReader(
     private static final int METADATA_CHARS = 2_000;
 
     /** Nacos refreshes its cache of a config just after it has answered the publish. */
-    private static final int READS = 15;
+    private static final int READS = 60;
 
-    private static final long READ_INTERVAL_MS = 200;
+    private static final long READ_INTERVAL_MS = 50;
 
     Fingerprint read(boolean withConfigs) throws IOException, InterruptedException {
         Map<String, String> probes = new TreeMap<>();

@@ -153,6 +153,8 @@ final class ScratchCopy implements AutoCloseable {
         overrides.put("nacos.core.member.lookup.type", "file");
         // with a warm-up it would wait for ever for a peer to load instances from
         overrides.put("nacos.naming.data.warmup", "false");
+        // with that cache it would refuse every login for its first 5 s
+        overrides.put("nacos.core.auth.caching.enabled", "false");
         overrides.putAll(Nacos3Settings.forTrial(isNacos3(), ownStore));
         for (String key : Nacos3Settings.extraPorts(settings::getProperty)) {
             overrides.put(key, Integer.toString(PortProbe.freeLoopbackAddress().port()));

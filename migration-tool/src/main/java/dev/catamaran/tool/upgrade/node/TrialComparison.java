@@ -1,10 +1,9 @@
 package dev.catamaran.tool.upgrade.node;
 
 import dev.catamaran.judgement.MemberVersion;
-import dev.catamaran.registry.records.InstanceRecord;
-import dev.catamaran.registry.records.ServiceRecord;
 import dev.catamaran.tool.companion.SettingEffects;
 import dev.catamaran.tool.live.Credentials;
+import dev.catamaran.tool.live.Parallel;
 import dev.catamaran.tool.live.ServerAddress;
 import dev.catamaran.tool.live.nacos.ConfigClient;
 import dev.catamaran.tool.live.nacos.Instances;
@@ -37,8 +36,7 @@ public record TrialComparison(
         Optional<TrialContentCheck> content,
         Optional<Replay> replay,
         List<String> subscribers,
-        List<InstanceRecord> instances,
-        List<ServiceRecord> services) {
+        Parallel.Reading<Inventory> inventory) {
 
     /** Must precede the trial's start, and any copy of the server's store. */
     public static TrialComparison begin(
@@ -53,29 +51,39 @@ public record TrialComparison(
                 comparesContent
                         ? Optional.of(TrialContentCheck.begin(node, contextPath, login))
                         : Optional.empty();
+        Parallel.Reading<Inventory> inventory =
+                () -> {
+                    try (HttpCluster cluster = new HttpCluster(contextPath, login, "")) {
+                        return cluster.inventory(node.toString());
+                    } catch (IOException e) {
+                        throw unanswered(e);
+                    }
+                };
         if (sample.isEmpty()) {
             return new TrialComparison(
-                    running, login, content, Optional.empty(), List.of(), List.of(), List.of());
+                    running, login, content, Optional.empty(), List.of(), inventory);
         }
         List<ConfigKey> configs = content.map(TrialContentCheck::configs).orElse(List.of());
-        try (LiveServer server = new LiveServer(running, login);
-                HttpCluster cluster = new HttpCluster(contextPath, login, "")) {
+        try (LiveServer server = new LiveServer(running, login)) {
             Replay replay = new Replay(server, sample.get(), configs, Ticker.SYSTEM);
-            Inventory inventory = cluster.inventory(node.toString());
+            // the instances are read while the trial starts
             return new TrialComparison(
                     running,
                     login,
                     content,
                     Optional.of(replay),
                     sample.get().subscribers(),
-                    inventory.instances().toList(),
-                    inventory.services());
+                    Parallel.begin(inventory));
         } catch (IOException e) {
-            throw new IOException(
-                    "the running server did not answer the reads to replay: %s. Run again, or add --accept %s"
-                            .formatted(e.getMessage(), Replay.ANSWERS_DIFFER),
-                    e);
+            throw unanswered(e);
         }
+    }
+
+    private static IOException unanswered(IOException e) {
+        return new IOException(
+                "the running server did not answer the reads to replay: %s. Run again, or add --accept %s"
+                        .formatted(e.getMessage(), Replay.ANSWERS_DIFFER),
+                e);
     }
 
     /**
@@ -114,12 +122,16 @@ public record TrialComparison(
 
     static void requireSameEffects(Side from, Side to, boolean isTrialOpen)
             throws IOException, InterruptedException {
-        Map<String, String> before = SettingEffects.read(from.server(), from.kind());
+        List<Map<String, String>> effects =
+                Parallel.map(
+                        List.of(from, to),
+                        2,
+                        side -> SettingEffects.read(side.server(), side.kind()));
+        Map<String, String> before = effects.get(0);
         if (isTrialOpen) {
             before.keySet().removeAll(SettingEffects.OF_LOGINS);
         }
-        List<String> changes =
-                SettingEffects.changes(before, SettingEffects.read(to.server(), to.kind()));
+        List<String> changes = SettingEffects.changes(before, effects.get(1));
         if (!changes.isEmpty()) {
             throw new Replay.AnswersDifferException(
                     "a setting has lost its effect: %s. Look for a variable, an option or a file of the target that overrides it. If you want the change, add --accept %s"
@@ -147,7 +159,7 @@ public record TrialComparison(
         ConfigClient configs = new ConfigClient(from.server(), from.kind());
         List<String> lines = new ArrayList<>();
         lines.add(
-                new InstanceCopies(instances, Ticker.SYSTEM)
+                new InstanceCopies(inventory.get().instances().toList(), Ticker.SYSTEM)
                         .compare(new Instances(to.server()::probe, to.kind())));
         lines.addAll(
                 replay.orElseThrow()
@@ -171,7 +183,7 @@ public record TrialComparison(
                         new GeneratedDifferences(release, release(to), true),
                         Ticker.SYSTEM);
         lines.addAll(comparison.pushes(channels));
-        lines.addAll(comparison.settings(services));
+        lines.addAll(comparison.settings(inventory.get().services()));
         lines.addAll(comparison.metrics());
         return lines;
     }

@@ -1,5 +1,6 @@
 package dev.catamaran.tool.upgrade.port;
 
+import dev.catamaran.tool.live.Parallel;
 import java.time.Duration;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -22,6 +23,11 @@ public interface Ticker {
                 @Override
                 public Duration shortestPoll() {
                     return Duration.ofMillis(150);
+                }
+
+                @Override
+                public <V> Parallel.Reading<V> begin(Parallel.Reading<V> work) {
+                    return Parallel.begin(work);
                 }
 
                 @Override
@@ -58,4 +64,9 @@ public interface Ticker {
 
     /** Repeats a task beside the caller. The result stops that, and waits for the last round. */
     Runnable repeat(Duration interval, Runnable task);
+
+    /** Begins a reading beside the caller. A simulation makes it when its result is asked for. */
+    default <V> Parallel.Reading<V> begin(Parallel.Reading<V> work) {
+        return work;
+    }
 }

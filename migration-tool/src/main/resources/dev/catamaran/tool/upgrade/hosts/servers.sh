@@ -81,10 +81,17 @@ stop_own() {
     end_processes "$(pids_of "$1")"
 }
 
+# has_closed_data PID: the open jar shows that the list could be read.
+has_closed_data() {
+    local files
+    files=$(as_user ls -l "/proc/$1/fd" 2>/dev/null || true)
+    [[ $files = *.jar* && ! $files =~ /protocol/raft/|/naming/data/|derby-data/ ]]
+}
+
 # stop_nacos SERVER UNIT [keep-enabled]. Nacos closes its port and its raft at once, and then waits half a minute for
-# idle thread pools. That would be most of a gap, so it gets two seconds after the port has closed.
+# idle thread pools. That would be most of a gap, so it is killed once it has closed its data, or after two seconds.
 stop_nacos() {
-    local pids pid state own=$2 deadline=$((SECONDS + 60))
+    local pids pid state tenths own=$2 deadline=$((SECONDS + 60))
     pids=$(pids_of "$1")
     if [ "$unit" = none ] || ! has_unit "$own"; then
         own=''
@@ -99,7 +106,10 @@ stop_nacos() {
     fi
     for pid in $pids; do
         while is_running "$pid" && [ -n "$(sockets 0A)" ] && ((SECONDS < deadline)); do sleep 0.1; done
-        for _ in {1..20}; do ! is_running "$pid" || sleep 0.1; done
+        for tenths in {1..20}; do
+            if ! is_running "$pid" || { ((tenths > 3)) && has_closed_data "$pid"; }; then break; fi
+            sleep 0.1
+        done
         ! is_running "$pid" || as_user kill -KILL "$pid" || true
     done
     if [ -n "$own" ]; then
