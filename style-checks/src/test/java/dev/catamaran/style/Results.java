@@ -22,13 +22,12 @@ record Results(Map<String, Map<String, String>> scenarios, Map<String, Map<Strin
     private static final List<String> HEADLINE =
             List.of(
                     "persistent writes lost",
-                    "failed calls",
-                    "instance-seconds missed",
+                    "failed calls", "wrong config reads", "instance-seconds missed",
                     "slowest call",
                     "minutes");
 
     private static final List<String> HEADLINE_IN_CHINESE =
-            List.of("丢失的持久化写入", "失败的调用", "实例缺失总时长（秒）", "最慢的调用", "分钟数");
+            List.of("丢失的持久化写入", "失败的调用", "错误的配置读取", "实例缺失总时长（秒）", "最慢的调用", "分钟数");
 
     /** Takes the lines of the two files. A control is a run without Catamaran. */
     static Results of(List<String> scenarios, List<String> runs) {
@@ -112,8 +111,7 @@ record Results(Map<String, Map<String, String>> scenarios, Map<String, Map<Strin
                                 run.get("writes_lost")
                                         + (chinese ? " / " : " of ")
                                         + run.get("writes"),
-                        run -> run.get("failed_calls"),
-                        run -> run.get("missed_instance_seconds"),
+                        run -> run.get("failed_calls"), run -> run.get("configs_wrong") + (chinese ? " / " : " of ") + run.get("config_reads"), run -> run.get("missed_instance_seconds"),
                         run -> seconds(run.get("slowest_call_s")),
                         run -> run.get("minutes"));
         List<String> lines = new ArrayList<>();

@@ -35,7 +35,7 @@ class ResultsTest {
                         Sources.lines(Sources.root().resolve("docs/results.csv")));
 
         assertGenerated("docs/compatibility.md", "support", SupportTable.render(results));
-        assertGenerated("docs/compatibility.md", "results", results.table());
+        assertGenerated("docs/results.md", "results", results.table());
         assertGenerated(
                 "README.md", "headline", results.headline("hosts-stock", "plain-stock", false));
         assertGenerated(

@@ -51,10 +51,7 @@ public record Advisory(
         return holds && affected.contains(release);
     }
 
-    /** A lesser one has only its name, because a release can have many. */
-    public String title() {
-        return isCritical ? "%s (%s)".formatted(id, effect) : id;
-    }
+    public String title() { return "%s (%s)".formatted(id, effect); }
 
     /** The first release with the fix, for an affected one. */
     public MemberVersion fixFor(MemberVersion release) {

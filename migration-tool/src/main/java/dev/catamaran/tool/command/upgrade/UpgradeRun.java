@@ -150,10 +150,9 @@ final class UpgradeRun {
                     | InterruptedException
                     | RuntimeException e) {
                 // each library reports an interrupt in its own way
-                if (!exit.isRequested()) {
-                    throw e;
-                }
-                Thread.interrupted();
+                if (!exit.isRequested() && e instanceof StepFailedException) {
+ return session.printer().refusal(String.valueOf(e.getMessage()), session.observer().down(), session.file().nodes().size());
+} else if (!exit.isRequested()) { throw e; } Thread.interrupted();
                 return session.printer()
                         .interrupted(
                                 session.observer().down(),

@@ -350,12 +350,12 @@ public record UpgradeCheck(
                 targets.stream().reduce((earlier, later) -> later).flatMap(MemberVersion::parse);
         List<Advisory> advisories = last.map(now::advisoriesOf).orElse(List.of());
         List<String> lesser =
-                advisories.stream().filter(one -> !one.isCritical()).map(Advisory::id).toList();
+                advisories.stream().filter(one -> !one.isCritical()).map(Advisory::title).toList();
         if (!lesser.isEmpty()) {
             notes.add(
                     SecurityNotes.PREFIX
                             + "Nacos %s has known holes that are not critical: %s. See docs/reference/advisories.md."
-                                    .formatted(last.orElseThrow(), String.join(", ", lesser)));
+                                    .formatted(last.orElseThrow(), String.join("; ", lesser)));
         }
         for (Advisory advisory : advisories.stream().filter(Advisory::isCritical).toList()) {
             String evidence =

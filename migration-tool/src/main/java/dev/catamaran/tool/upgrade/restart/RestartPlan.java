@@ -21,7 +21,7 @@ import java.util.function.Predicate;
 
 /**
  * Decides which actions a restart has. Pure. The test resources have the resulting list for each
- * kind of restart, and docs/driver/restart.md explains each action.
+ * kind of restart, and docs/driver/actions.md explains each action.
  */
 final class RestartPlan {
 

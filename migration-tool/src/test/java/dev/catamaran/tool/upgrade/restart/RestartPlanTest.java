@@ -103,7 +103,7 @@ class RestartPlanTest {
 
     @Test
     void theManualExplainsEveryAction() throws IOException {
-        String manual = Files.readString(Path.of("../docs/driver/restart.md"));
+        String manual = Files.readString(Path.of("../docs/driver/actions.md"));
         Set<String> unexplained = new TreeSet<>();
         for (Path file : files()) {
             RestartPlan.of(facts(file))
