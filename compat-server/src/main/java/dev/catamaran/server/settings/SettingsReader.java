@@ -41,8 +41,9 @@ import java.util.Set;
 /** Turns raw settings into {@link ServerSettings}, or into the list of everything wrong. */
 public final class SettingsReader {
 
-    /** Well within the 50 s for which the Java client waits for a naming call over HTTP. */
-    private static final Duration LONG_WRITE_HOLD = Duration.ofSeconds(15);
+    /**
+ * The Java client waits 50 s for a naming call over HTTP, and tries three times. That outlasts the replacement of the last 1.x server, also if its pod is slow to return.
+ */ private static final Duration LONG_WRITE_HOLD = Duration.ofSeconds(40);
 
     /** How reading ended. */
     public sealed interface Reading {

@@ -179,7 +179,7 @@ class SettingsReaderTest {
 
     @Test
     void aHoldThatIsSetAppliesToEveryClient() {
-        assertThat(usable().longWriteHold()).isEqualTo(Duration.ofSeconds(15));
+        assertThat(usable().longWriteHold()).isEqualTo(Duration.ofSeconds(40));
 
         set.put("catamaran.write.hold", "2s");
 

@@ -41,16 +41,16 @@ class ScenarioTest {
     }
 
     @Test
-    void theReleaseCheckNamesRowsOfTheTable() throws IOException {
+    void theReleaseCheckHasEachStrategyAndPlatformAndOneJobOfTheLastRelease() throws IOException {
         Matcher list =
                 Pattern.compile("SCENARIOS=\\(([^)]+)\\)")
                         .matcher(Files.readString(Supplies.root().resolve("release/check")));
         assertThat(list.find()).isTrue();
-        assertThat(Scenario.select(list.group(1).strip().replaceAll("\\s+", ",")))
-                .anyMatch(row -> row.line().contains(",hosts-in-place,staged,rollback,"))
-                .anyMatch(row -> row.setup().equals("kubernetes") && !row.isSingle())
-                .anyMatch(row -> row.last().startsWith("3.1.") && !row.isSingle())
-                .extracting(Scenario::way)
-                .contains("staged", "rolling", "single");
-    }
+List<Scenario> rows = Scenario.select(list.group(1).strip().replaceAll("\\s+", ","));
+
+assertThat(rows).extracting(Scenario::way).contains("staged", "rolling", "single", "offline");
+assertThat(rows).extracting(Scenario::setup).contains("hosts-in-place", "docker", "compose", "kubernetes");
+assertThat(rows).extracting(row -> row.last().substring(0, 3)).contains("2.5", "3.2", "3.3");
+assertThat(rows).filteredOn(Scenario::isBegunByRelease).hasSize(1);
+}
 }

@@ -40,7 +40,7 @@ final class ClusterTransfer {
             Action.unlessStarted("return-data", ClusterTransfer::returnData)
                     .reading(Mark.LOST_CONTENT);
 
-    static final Action COMPARE = Action.always("compare-everywhere", ClusterTransfer::compare);
+    static final Action COMPARE = Action.always("compare-everywhere", ClusterTransfer::compare).reading(Mark.RECORDS_COMPARED);
 
     static final Action REQUIRE_RETURNABLE =
             Action.unlessStopped("require-returnable", ClusterTransfer::requireReturnable);
@@ -125,11 +125,10 @@ final class ClusterTransfer {
     /** The servers must show what the stopped ones held. The history explains a client's change. */
     private static void compare(Restart restart)
             throws IOException, StepFailedException, InterruptedException {
-        Observer observer = restart.observer();
-        List<String> converted =
+        Observer observer = restart.observer(); Set<String> seen = RecordComparison.foundEverywhere(restart); List<String> converted =
                 restart.job().store().read(Saved.CONVERTED).stream()
                         .flatMap(Stream::of)
-                        .filter(key -> !key.contains("##" + Canary.GROUP + "@@"))
+                        .filter(key -> !key.contains("##" + Canary.GROUP + "@@") && !seen.contains(key))
                         .toList();
         Observer.Check listed =
                 () -> {
@@ -151,7 +150,7 @@ final class ClusterTransfer {
                     return problems;
                 };
         // where clients may have deregistered instances, the gate applies allow-missing
-        if (!restart.job().has(Mark.REACHABLE)) {
+        if (!restart.job().has(Mark.REACHABLE) && !converted.isEmpty()) {
             observer.await("every server to list the persistent instances", READ_LIMIT, listed);
         }
         if (!restart.job().usesExternalDatabase()) {

@@ -1,4 +1,5 @@
 package dev.catamaran.tool.upgrade.restart;
+import java.util.stream.Collectors;
 
 import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.registry.reconcile.Difference;
@@ -139,8 +140,14 @@ final class RecordComparison {
         return found;
     }
 
-    /**
-     * Whether this restart has compared the records, so that clients may have changed them since.
+    /** The instances that {@link #COMPARE} has just required of every server. */
+static Set<String> foundEverywhere(Restart restart) throws IOException {
+ if (!isDone(restart) || restart.gate().accepts(Edits.CHANGED) || !restart.barrier().hasKeptClientsFrom(restart.observer().addresses())) { return Set.of(); }
+ return restart.job().store().carried().stream().flatMap(table -> table.entries().values().stream()).flatMap(entry -> entry.instances().keySet().stream()).map(Object::toString).collect(Collectors.toSet());
+}
+
+/**
+ * Whether this restart has compared the records, so that clients may have changed them since.
      */
     static boolean isDone(Restart restart) {
         return restart.job()
