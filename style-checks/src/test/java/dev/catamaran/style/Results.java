@@ -22,7 +22,9 @@ record Results(Map<String, Map<String, String>> scenarios, Map<String, Map<Strin
     private static final List<String> HEADLINE =
             List.of(
                     "persistent writes lost",
-                    "failed calls", "wrong config reads", "instance-seconds missed",
+                    "failed calls",
+                    "wrong config reads",
+                    "instance-seconds missed",
                     "slowest call",
                     "minutes");
 
@@ -111,7 +113,12 @@ record Results(Map<String, Map<String, String>> scenarios, Map<String, Map<Strin
                                 run.get("writes_lost")
                                         + (chinese ? " / " : " of ")
                                         + run.get("writes"),
-                        run -> run.get("failed_calls"), run -> run.get("configs_wrong") + (chinese ? " / " : " of ") + run.get("config_reads"), run -> run.get("missed_instance_seconds"),
+                        run -> run.get("failed_calls"),
+                        run ->
+                                run.get("configs_wrong")
+                                        + (chinese ? " / " : " of ")
+                                        + run.get("config_reads"),
+                        run -> run.get("missed_instance_seconds"),
                         run -> seconds(run.get("slowest_call_s")),
                         run -> run.get("minutes"));
         List<String> lines = new ArrayList<>();

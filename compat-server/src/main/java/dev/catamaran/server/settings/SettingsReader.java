@@ -42,8 +42,10 @@ import java.util.Set;
 public final class SettingsReader {
 
     /**
- * The Java client waits 50 s for a naming call over HTTP, and tries three times. That outlasts the replacement of the last 1.x server, also if its pod is slow to return.
- */ private static final Duration LONG_WRITE_HOLD = Duration.ofSeconds(40);
+     * The Java client waits 50 s for a naming call over HTTP, and tries three times. That outlasts
+     * the replacement of the last 1.x server, also if its pod is slow to return.
+     */
+    private static final Duration LONG_WRITE_HOLD = Duration.ofSeconds(40);
 
     /** How reading ended. */
     public sealed interface Reading {

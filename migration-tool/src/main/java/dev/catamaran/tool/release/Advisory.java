@@ -51,7 +51,9 @@ public record Advisory(
         return holds && affected.contains(release);
     }
 
-    public String title() { return "%s (%s)".formatted(id, effect); }
+    public String title() {
+        return "%s (%s)".formatted(id, effect);
+    }
 
     /** The first release with the fix, for an affected one. */
     public MemberVersion fixFor(MemberVersion release) {

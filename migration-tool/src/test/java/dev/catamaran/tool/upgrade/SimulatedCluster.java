@@ -470,7 +470,7 @@ final class SimulatedCluster implements ClusterClient, Platform, PlatformInspect
         listed.removeAll(machine.hidden);
         Inventory inventory =
                 new Inventory(
-                        restarts.staleLists.getOrDefault(address, machine.records),
+                        restarts.staleLists.getOrDefault(address, swaps.loaded(machine.records)),
                         false,
                         listed,
                         Set.of(),
@@ -567,6 +567,7 @@ final class SimulatedCluster implements ClusterClient, Platform, PlatformInspect
             throw new IOException("connection reset");
         }
         changes++;
+        swaps.unloadedCanaries.remove(canary);
         if (canary.equals(Canary.LOCK)) {
             withoutLock.clear();
             change("lock", () -> canaries.put(canary, value));
@@ -582,12 +583,14 @@ final class SimulatedCluster implements ClusterClient, Platform, PlatformInspect
         return Optional.ofNullable(canaries.get(canary))
                 .filter(value -> !unstored.contains(canary) || isLast(address))
                 .filter(value -> !canary.equals(Canary.LOCK) || !withoutLock.contains(address))
+                .filter(value -> !swaps.unloadedCanaries.contains(canary))
                 .filter(value -> !machine(address).blindToCanaries);
     }
 
     @Override
     public void storeService(String address, Canary canary) throws IOException {
         reach(address);
+        swaps.unloadedCanaries.remove(canary);
         if (isLast(address)) {
             unstored.remove(canary);
         }

@@ -3,6 +3,7 @@ package dev.catamaran.tool.upgrade;
 import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.registry.records.InstanceKey;
 import dev.catamaran.registry.records.InstanceRecord;
+import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.plan.Client;
 import dev.catamaran.tool.upgrade.plan.NodeState;
@@ -44,6 +45,12 @@ final class SimulatedSwaps implements SwapClient {
 
     /** Without that, a single server returns with only the records from before its upgrade. */
     boolean filesHoldRecords = true;
+
+    /** Whether a returning single server has its services only in its files, as Nacos 1.4 can. */
+    boolean returnsUnloaded;
+
+    final Set<ServiceKey> unloaded = new HashSet<>();
+    final Set<Canary> unloadedCanaries = new HashSet<>();
 
     /** Its servers never open their port. */
     String hangingRelease = "";
@@ -286,6 +293,10 @@ final class SimulatedSwaps implements SwapClient {
                 start(machine, step.to());
             }
             case START_OLD -> {
+                if (returnsUnloaded) {
+                    unloaded.addAll(cluster.acknowledged.entries().keySet());
+                    unloadedCanaries.add(Canary.FIRST);
+                }
                 if (single && home != null) {
                     machine.records = home.records();
                     if (!filesHoldRecords) {
@@ -339,6 +350,7 @@ final class SimulatedSwaps implements SwapClient {
         cluster.change(
                 "a write",
                 () -> {
+                    changes.services().forEach(one -> unloaded.remove(one.key()));
                     cluster.acknowledged = changed(cluster.acknowledged, changes);
                     cluster.replicate();
                 });
@@ -404,5 +416,14 @@ final class SimulatedSwaps implements SwapClient {
     public String listedRelease(String address, String peer) throws IOException {
         cluster.reach(address);
         return reported.getOrDefault(peer, "");
+    }
+
+    RegistryTable loaded(RegistryTable stored) {
+        return unloaded.isEmpty()
+                ? stored
+                : RegistryTable.of(
+                        stored.entries().values().stream()
+                                .filter(one -> !unloaded.contains(one.key()))
+                                .toList());
     }
 }

@@ -89,6 +89,30 @@ class SingleServerTest {
     }
 
     @Test
+    void aRollbackHasNacos14LoadTheServicesThatItsStartHasSkipped() {
+        Simulation run = upgraded(1);
+        run.cluster.swaps.returnsUnloaded = true;
+
+        Driver.Result result = run.rollback();
+
+        assertEnds(run, result, Outcome.ROLLED_BACK, "1.4.2", "the rollback");
+        assertThat(result.progress().differences()).isEmpty();
+        assertThat(run.cluster.swaps.unloaded).isEmpty();
+    }
+
+    @Test
+    void anUndoHasNacos14LoadTheServicesThatItsStartHasSkipped() { Simulation run = SwapTest.single(1); run.undoesHarm = true;
+        run.cluster.swaps.hangingRelease = "2.5.1";
+        run.cluster.swaps.returnsUnloaded = true;
+
+        Driver.Result result = run.upgrade();
+
+        assertThat(result.outcome()).as(result.message()).isEqualTo(Outcome.UNDONE);
+        assertThat(result.progress().differences()).isEmpty();
+        assertThat(run.cluster.swaps.unloaded).isEmpty();
+    }
+
+    @Test
     void aTargetThatHasCrashedBeforeItsGateReturnsItsWrites() {
         Simulation run = SwapTest.single(1);
         SimulatedCluster cluster = run.cluster;

@@ -46,11 +46,17 @@ class ScenarioTest {
                 Pattern.compile("SCENARIOS=\\(([^)]+)\\)")
                         .matcher(Files.readString(Supplies.root().resolve("release/check")));
         assertThat(list.find()).isTrue();
-List<Scenario> rows = Scenario.select(list.group(1).strip().replaceAll("\\s+", ","));
+        List<Scenario> rows = Scenario.select(list.group(1).strip().replaceAll("\\s+", ","));
 
-assertThat(rows).extracting(Scenario::way).contains("staged", "rolling", "single", "offline");
-assertThat(rows).extracting(Scenario::setup).contains("hosts-in-place", "docker", "compose", "kubernetes");
-assertThat(rows).extracting(row -> row.last().substring(0, 3)).contains("2.5", "3.2", "3.3");
-assertThat(rows).filteredOn(Scenario::isBegunByRelease).hasSize(1);
-}
+        assertThat(rows)
+                .extracting(Scenario::way)
+                .contains("staged", "rolling", "single", "offline");
+        assertThat(rows)
+                .extracting(Scenario::setup)
+                .contains("hosts-in-place", "docker", "compose", "kubernetes");
+        assertThat(rows)
+                .extracting(row -> row.last().substring(0, 3))
+                .contains("2.5", "3.2", "3.3");
+        assertThat(rows).filteredOn(Scenario::isBegunByRelease).hasSize(1);
+    }
 }

@@ -113,12 +113,14 @@ record UpgradePrinter(CommandSpec verb, boolean json, Language language, Progres
     }
 
     /** Prints a refusal that came after the servers were read. */
-int refusal(String why, List<String> down, int servers) {
- if (!down.isEmpty()) { show(language.translate(NextCommands.describeDown(down, servers))); }
- return refusal(why);
-}
+    int refusal(String why, List<String> down, int servers) {
+        if (!down.isEmpty()) {
+            show(language.translate(NextCommands.describeDown(down, servers)));
+        }
+        return refusal(why);
+    }
 
-int refusal(String why) {
+    int refusal(String why) {
         if (json) {
             print(Map.of("outcome", Outcome.REFUSED, "message", why), List.of());
         }

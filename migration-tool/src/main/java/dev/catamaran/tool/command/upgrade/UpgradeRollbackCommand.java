@@ -18,7 +18,8 @@ import picocli.CommandLine.Spec;
             "While a Nacos 1.x server remains, members go back one at a time. After that all"
                     + " servers restart together, and the registry is down meanwhile.",
             "",
-            "A roll of 2.x returns to the release that some server still runs. A single server or an offline cluster returns to its old home, also after its upgrade has ended."
+            "A roll of 2.x returns to the release that some server still runs. A single server or"
+                + " an offline cluster returns to its old home, also after its upgrade has ended."
         },
         footer = {
             "",

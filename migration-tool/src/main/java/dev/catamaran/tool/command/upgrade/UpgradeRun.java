@@ -151,8 +151,15 @@ final class UpgradeRun {
                     | RuntimeException e) {
                 // each library reports an interrupt in its own way
                 if (!exit.isRequested() && e instanceof StepFailedException) {
- return session.printer().refusal(String.valueOf(e.getMessage()), session.observer().down(), session.file().nodes().size());
-} else if (!exit.isRequested()) { throw e; } Thread.interrupted();
+                    return session.printer()
+                            .refusal(
+                                    String.valueOf(e.getMessage()),
+                                    session.observer().down(),
+                                    session.file().nodes().size());
+                } else if (!exit.isRequested()) {
+                    throw e;
+                }
+                Thread.interrupted();
                 return session.printer()
                         .interrupted(
                                 session.observer().down(),

@@ -149,13 +149,17 @@ public record Instances(Transport transport, ServerKind kind) {
 
     /**
      * Makes Nacos 1.x store a service that it holds only in memory, by an update that sets the
-     * default protection threshold. Not for Nacos 2.x, which would note the service as ephemeral.
+     * default protection threshold. Not for Nacos 2.x, which would note the service as ephemeral. A
+     * service that it does not hold is created, which loads any instances that its files have.
      */
     public void storeService(ServiceKey service) throws IOException {
-        transport.send(
+        ServerCall update =
                 ServerCall.of("PUT", Interface.V1.service())
                         .grouped(service)
-                        .with("protectThreshold", "0"));
+                        .with("protectThreshold", "0");
+        if (transport.send(update).says(Condition.ABSENT)) {
+            transport.send(RegistryWriter.creationByQuery(service));
+        }
     }
 
     /** The request of a light heartbeat. */

@@ -72,14 +72,16 @@ public final class RegistryWriter {
         if (!ignoresPostForms()) {
             return server.call(service("POST", record));
         }
-        ServiceKey key = record.key();
-        ServerReply created =
-                server.call(
-                        ServerCall.of("POST", by.service())
-                                .inQuery("namespaceId", key.namespace())
-                                .inQuery("groupName", key.group())
-                                .inQuery("serviceName", key.grouped()));
+        ServerReply created = server.call(creationByQuery(record.key()));
         return created.isDone() ? callWhile(Condition.ABSENT, service("PUT", record)) : created;
+    }
+
+    /** Creates a service with default settings, at any server of 1.x. */
+    static ServerCall creationByQuery(ServiceKey key) {
+        return ServerCall.of("POST", Interface.V1.service())
+                .inQuery("namespaceId", key.namespace())
+                .inQuery("groupName", key.group())
+                .inQuery("serviceName", key.grouped());
     }
 
     /**

@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** The calls of the rolling and the single way, over HTTP. */
 record HttpSwapClient(Function<String, NodeReader> nodes) implements SwapClient {
@@ -98,12 +99,25 @@ record HttpSwapClient(Function<String, NodeReader> nodes) implements SwapClient 
         for (InstanceRecord instance : changes.instances()) {
             writer.put(instance);
         }
-        for (ServiceRecord service : changes.services()) {
-            writer.put(service, true);
-        }
-        for (ClusterRecord cluster : changes.clusters()) {
-            writer.put(cluster);
-        }
+        Parallel.map(
+                changes.services(),
+                PARALLEL,
+                service -> {
+                    writer.put(service, true);
+                    return service;
+                });
+        // Nacos 1.x stores the clusters of a service together
+        Parallel.map(
+                changes.clusters().stream()
+                        .collect(Collectors.groupingBy(ClusterRecord::service))
+                        .values(),
+                PARALLEL,
+                clusters -> {
+                    for (ClusterRecord cluster : clusters) {
+                        writer.put(cluster);
+                    }
+                    return clusters;
+                });
     }
 
     @Override

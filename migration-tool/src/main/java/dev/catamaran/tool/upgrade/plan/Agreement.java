@@ -116,7 +116,7 @@ public record Agreement(Optional<SortedMap<String, Agreement.Suspect>> suspects)
     }
 
     /** Each server creates and removes empty services without settings by itself. */
-    private static boolean isBlank(ServiceEntry entry) {
+    static boolean isBlank(ServiceEntry entry) {
         return entry.instances().isEmpty()
                 && entry.clusters().isEmpty()
                 && !Edits.hasSettings(entry.service());

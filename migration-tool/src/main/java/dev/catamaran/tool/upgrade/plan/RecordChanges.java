@@ -50,6 +50,22 @@ public record RecordChanges(
         return new RecordChanges(services, clusters, List.of(), List.of());
     }
 
+    /** The settings of the services that are absent, also if those are the defaults. */
+    public static RecordChanges ofAbsentServices(RegistryTable from, RegistryTable to) {
+        List<ServiceEntry> absent =
+                VisibleRecords.of(to, false).entries().values().stream()
+                        .filter(
+                                entry ->
+                                        !Agreement.isBlank(entry)
+                                                && from.entry(entry.key()).isEmpty())
+                        .toList();
+        return new RecordChanges(
+                absent.stream().map(ServiceEntry::service).toList(),
+                absent.stream().flatMap(entry -> entry.clusters().values().stream()).toList(),
+                List.of(),
+                List.of());
+    }
+
     private static Map<InstanceKey, InstanceRecord> instances(RegistryTable table) {
         Map<InstanceKey, InstanceRecord> all = new TreeMap<>();
         table.entries().values().forEach(entry -> all.putAll(entry.instances()));

@@ -20,7 +20,9 @@ public interface ClusterClient extends ClusterReader {
 
     void write(String address, Canary canary, String value) throws IOException;
 
-    /** Makes a server of 1.x store and replicate the service of a canary that it shows. */
+    /**
+     * Makes a server of 1.x store and replicate the service of a canary, or load it from its files.
+     */
     void storeService(String address, Canary canary) throws IOException;
 
     /** Removes a canary; does nothing if it is not there. */

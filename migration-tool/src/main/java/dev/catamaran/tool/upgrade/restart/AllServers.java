@@ -30,8 +30,11 @@ final class AllServers {
             Action.whileServing(
                     "finish-writes",
                     restart -> {
-                        if (!restart.job().usesMysql() || Trait.HAS_DOUBLE_WRITE.test(restart.step().from())) { restart.pauseUntil(restart.nowMs() + LAST_WRITES_MS); }
-if (!restart.job().usesMysql()) {
+                        if (!restart.job().usesMysql()
+                                || Trait.HAS_DOUBLE_WRITE.test(restart.step().from())) {
+                            restart.pauseUntil(restart.nowMs() + LAST_WRITES_MS);
+                        }
+                        if (!restart.job().usesMysql()) {
                             // later changes are dated by this reading's canary
                             restart.content().saveLastServed(restart.node());
                             RaftSnapshots.takeAtEveryServer(restart.observer(), restart.job());

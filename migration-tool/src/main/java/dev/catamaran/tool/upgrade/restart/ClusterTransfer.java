@@ -40,7 +40,9 @@ final class ClusterTransfer {
             Action.unlessStarted("return-data", ClusterTransfer::returnData)
                     .reading(Mark.LOST_CONTENT);
 
-    static final Action COMPARE = Action.always("compare-everywhere", ClusterTransfer::compare).reading(Mark.RECORDS_COMPARED);
+    static final Action COMPARE =
+            Action.always("compare-everywhere", ClusterTransfer::compare)
+                    .reading(Mark.RECORDS_COMPARED);
 
     static final Action REQUIRE_RETURNABLE =
             Action.unlessStopped("require-returnable", ClusterTransfer::requireReturnable);
@@ -125,10 +127,15 @@ final class ClusterTransfer {
     /** The servers must show what the stopped ones held. The history explains a client's change. */
     private static void compare(Restart restart)
             throws IOException, StepFailedException, InterruptedException {
-        Observer observer = restart.observer(); Set<String> seen = RecordComparison.foundEverywhere(restart); List<String> converted =
+        Observer observer = restart.observer();
+        Set<String> seen = RecordComparison.foundEverywhere(restart);
+        List<String> converted =
                 restart.job().store().read(Saved.CONVERTED).stream()
                         .flatMap(Stream::of)
-                        .filter(key -> !key.contains("##" + Canary.GROUP + "@@") && !seen.contains(key))
+                        .filter(
+                                key ->
+                                        !key.contains("##" + Canary.GROUP + "@@")
+                                                && !seen.contains(key))
                         .toList();
         Observer.Check listed =
                 () -> {

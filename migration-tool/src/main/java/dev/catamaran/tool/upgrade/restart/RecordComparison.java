@@ -1,5 +1,4 @@
 package dev.catamaran.tool.upgrade.restart;
-import java.util.stream.Collectors;
 
 import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.registry.reconcile.Difference;
@@ -22,6 +21,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Compares the persistent services and instances across a stop of all servers. Both readings are
@@ -106,7 +106,7 @@ final class RecordComparison {
                         one.kind() == Difference.Kind.CHANGED
                                 ? !one.field().equals("healthy")
                                 : one.kind() == Difference.Kind.REMOVED && judgesRemovals;
-        Observer.Check same = () -> differences(observer, before.get(), counts);
+        Observer.Check same = () -> differences(restart, before.get(), counts);
         List<String> differences = observer.poll("the records from before the stop", LIMIT, same);
         if (restart.facts().goesBack()) {
             restart.recordDifferences(differences);
@@ -121,8 +121,9 @@ final class RecordComparison {
     }
 
     private static List<String> differences(
-            Observer observer, RegistryTable before, Predicate<Difference> counts)
-            throws StepFailedException, InterruptedException {
+            Restart restart, RegistryTable before, Predicate<Difference> counts)
+            throws IOException, StepFailedException, InterruptedException {
+        Observer observer = restart.observer();
         Observer.Call<Map<String, Inventory>> reading =
                 () ->
                         observer.cluster()
@@ -132,6 +133,7 @@ final class RecordComparison {
         List<String> found = new ArrayList<>();
         for (var node : observer.retry("every node's records", reading).entrySet()) {
             Inventory now = node.getValue();
+            SkippedServices.load(restart, now.records(), before);
             Agreement.differences(before, now.records(), now.hidesEmptyClusters()).stream()
                     .filter(counts)
                     .map(one -> Agreement.describe(one, "the stopped server", node.getKey()))
@@ -141,13 +143,21 @@ final class RecordComparison {
     }
 
     /** The instances that {@link #COMPARE} has just required of every server. */
-static Set<String> foundEverywhere(Restart restart) throws IOException {
- if (!isDone(restart) || restart.gate().accepts(Edits.CHANGED) || !restart.barrier().hasKeptClientsFrom(restart.observer().addresses())) { return Set.of(); }
- return restart.job().store().carried().stream().flatMap(table -> table.entries().values().stream()).flatMap(entry -> entry.instances().keySet().stream()).map(Object::toString).collect(Collectors.toSet());
-}
+    static Set<String> foundEverywhere(Restart restart) throws IOException {
+        if (!isDone(restart)
+                || restart.gate().accepts(Edits.CHANGED)
+                || !restart.barrier().hasKeptClientsFrom(restart.observer().addresses())) {
+            return Set.of();
+        }
+        return restart.job().store().carried().stream()
+                .flatMap(table -> table.entries().values().stream())
+                .flatMap(entry -> entry.instances().keySet().stream())
+                .map(Object::toString)
+                .collect(Collectors.toSet());
+    }
 
-/**
- * Whether this restart has compared the records, so that clients may have changed them since.
+    /**
+     * Whether this restart has compared the records, so that clients may have changed them since.
      */
     static boolean isDone(Restart restart) {
         return restart.job()
