@@ -101,7 +101,9 @@ class SingleServerTest {
     }
 
     @Test
-    void anUndoHasNacos14LoadTheServicesThatItsStartHasSkipped() { Simulation run = SwapTest.single(1); run.undoesHarm = true;
+    void anUndoHasNacos14LoadTheServicesThatItsStartHasSkipped() {
+        Simulation run = SwapTest.single(1);
+        run.undoesHarm = true;
         run.cluster.swaps.hangingRelease = "2.5.1";
         run.cluster.swaps.returnsUnloaded = true;
 

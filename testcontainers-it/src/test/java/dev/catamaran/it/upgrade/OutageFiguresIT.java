@@ -96,9 +96,11 @@ class OutageFiguresIT {
                     Process client =
                             run.asApplication(command).redirectOutput(answers.toFile()).start();
                     try {
-                        double stop = fill(run, scale); run.init(run.row.to());
+                        double stop = fill(run, scale);
+                        run.init(run.row.to());
                         for (int round = 0; round < ROUNDS; round++) {
-                            measureRound(run, answers, stop); }
+                            measureRound(run, answers, stop);
+                        }
                         if (released.isPresent()) {
                             run.use(released.get());
                             run.init(run.row.to());
@@ -113,19 +115,23 @@ class OutageFiguresIT {
     }
 
     /**
- * Returns the seconds of the plain stop by which the old release loads the configs. It precedes the registrations, because Nacos 1.4 would not load a thousand services again.
- */
-private static double fill(HostsSetup run, int scale) throws IOException {
+     * Returns the seconds of the plain stop by which the old release loads the configs. It precedes
+     * the registrations, because Nacos 1.4 would not load a thousand services again.
+     */
+    private static double fill(HostsSetup run, int scale) throws IOException {
         int namespaces = 12 * scale;
         run.hosts.sql(CONFIGS.formatted(2_000 * scale, namespaces));
-double stop = seconds(() -> stop(run));
-start(run);
-for (String server : run.servers()) {
- String ready = "for _ in $(seq 900); do curl --noproxy '*' -fs -o /dev/null http://$0/nacos/v1/console/health/readiness && exit; sleep 1; done; exit 1";
- Hosts.execute(run.asOperator(List.of("sh", "-c", ready, server)));
-}
-// a cluster of 1.4 changes its raft protocol some seconds after its start
-new Recorder().idle(Duration.ofSeconds(20));
+        double stop = seconds(() -> stop(run));
+        start(run);
+        for (String server : run.servers()) {
+            String ready =
+                    "for _ in $(seq 900); do curl --noproxy '*' -fs -o /dev/null"
+                            + " http://$0/nacos/v1/console/health/readiness && exit; sleep 1; done;"
+                            + " exit 1";
+            Hosts.execute(run.asOperator(List.of("sh", "-c", ready, server)));
+        }
+        // a cluster of 1.4 changes its raft protocol some seconds after its start
+        new Recorder().idle(Duration.ofSeconds(20));
         String calls =
                 IntStream.range(0, 200 * scale)
                         .mapToObj(
@@ -141,11 +147,14 @@ new Recorder().idle(Duration.ofSeconds(20));
         String curl =
                 "exec curl --noproxy '*' -fsS --fail-early --retry 3 -A Catamaran-Test -X POST -K"
                         + " \"$0\"";
-        Hosts.execute(run.asOperator(List.of("sh", "-c", curl, file.toString()))); return stop; }
+        Hosts.execute(run.asOperator(List.of("sh", "-c", curl, file.toString())));
+        return stop;
+    }
 
-/** As in the runbook, a check precedes the upgrade. */
-private void check(HostsSetup run, String build) throws IOException {
-add(build + "the check, s", seconds(() -> run.driver.expect(0, "upgrade", "check", FILE))); }
+    /** As in the runbook, a check precedes the upgrade. */
+    private void check(HostsSetup run, String build) throws IOException {
+        add(build + "the check, s", seconds(() -> run.driver.expect(0, "upgrade", "check", FILE)));
+    }
 
     private void timeReleasedBuild(HostsSetup run, Path answers) throws IOException {
         check(run, "0.6.0: ");
@@ -156,7 +165,8 @@ add(build + "the check, s", seconds(() -> run.driver.expect(0, "upgrade", "check
         add("0.6.0: the outage that a client saw, s", outage.seconds());
     }
 
-    private void measureRound(HostsSetup run, Path answers, double stop) throws IOException { check(run, "");
+    private void measureRound(HostsSetup run, Path answers, double stop) throws IOException {
+        check(run, "");
 
         long beganMs = System.currentTimeMillis();
         AtomicLong peak = new AtomicLong();
@@ -201,9 +211,16 @@ add(build + "the check, s", seconds(() -> run.driver.expect(0, "upgrade", "check
         }
     }
 
-    private static void start(HostsSetup run) throws IOException { for (int host = 1; host <= run.servers().size(); host++) { run.hosts.on(host, "systemctl start --no-block nacos"); } }
+    private static void start(HostsSetup run) throws IOException {
+        for (int host = 1; host <= run.servers().size(); host++) {
+            run.hosts.on(host, "systemctl start --no-block nacos");
+        }
+    }
 
-/** Returns once the client has been served. */ private static void start(HostsSetup run, Path answers) throws IOException { long size = Files.size(answers); start(run);
+    /** Returns once the client has been served. */
+    private static void start(HostsSetup run, Path answers) throws IOException {
+        long size = Files.size(answers);
+        start(run);
         await("a server to answer")
                 .atMost(Duration.ofMinutes(15))
                 .pollInterval(Duration.ofMillis(50))
