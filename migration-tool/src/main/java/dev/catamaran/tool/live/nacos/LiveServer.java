@@ -417,7 +417,9 @@ public final class LiveServer implements AutoCloseable {
             ServerCall call, String token, HttpClientResponseHandler<ServerReply> handler)
             throws IOException {
         awaitPermit();
-        Duration limit = longerLimits.getOrDefault(call.path(), answerLimit);
+        Duration limit =
+                longerLimits.getOrDefault(
+                        call.path(), Collections.max(List.of(answerLimit, call.leastLimit())));
         HttpClientContext context = HttpClientContext.create();
         if (call.growsWithData()) {
             context.setRequestConfig(

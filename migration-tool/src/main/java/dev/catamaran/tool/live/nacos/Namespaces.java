@@ -3,6 +3,7 @@ package dev.catamaran.tool.live.nacos;
 import dev.catamaran.tool.model.config.ConfigKey;
 import dev.catamaran.tool.model.config.Namespace;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -65,8 +66,12 @@ public record Namespaces(LiveServer server, ServerKind kind) {
         return new Namespace(listed.id(), listed.name(), description);
     }
 
+    /**
+     * Nacos first counts the configs of each namespace, and goes on after a caller has given up.
+     */
     private ServerCall listing() {
-        return ServerCall.get(kind.isV3() ? path() + "/list" : path());
+        return ServerCall.get(kind.isV3() ? path() + "/list" : path())
+                .allowing(Duration.ofMinutes(3));
     }
 
     private Optional<List<Namespace>> parse(ServerReply reply) {

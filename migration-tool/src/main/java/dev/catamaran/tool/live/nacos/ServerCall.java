@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,6 +37,7 @@ public final class ServerCall {
     private final List<NameValuePair> query = new ArrayList<>();
     private final Map<String, String> headers = new LinkedHashMap<>();
     private @Nullable HttpEntity body;
+    private Duration leastLimit = Duration.ZERO;
 
     private ServerCall(String method, String path, boolean outsideContext) {
         this.method = requireNonNull(method, "method is null");
@@ -189,5 +191,15 @@ public final class ServerCall {
     @Override
     public String toString() {
         return method + " " + path;
+    }
+
+    /** Gives the server this long to answer, if the caller's own limit is shorter. */
+    ServerCall allowing(Duration time) {
+        leastLimit = time;
+        return this;
+    }
+
+    Duration leastLimit() {
+        return leastLimit;
     }
 }
