@@ -66,12 +66,7 @@ public final class StoreCheck {
     public CheckResult end(Map<String, Set<String>> stores)
             throws StepFailedException, InterruptedException {
         Optional<Content> after = before.filter(any -> !stores.isEmpty());
-        if (after.filter(
-                        first ->
-                                stores.values().stream()
-                                        .anyMatch(
-                                                store -> !first.lackingIn(store, first).isEmpty()))
-                .isPresent()) {
+        if (after.isPresent() && !allHold(stores, after.get())) {
             after = read();
         }
         if (!unreadable.isEmpty()) {
@@ -106,6 +101,11 @@ public final class StoreCheck {
         String counts = later.counts(later, Content.WITHOUT_BETAS);
         return CheckResult.ofNotes(
                 List.of("The database holds what the server serves: %s.".formatted(counts)));
+    }
+
+    private static boolean allHold(Map<String, Set<String>> stores, Content served) {
+        return stores.values().stream()
+                .allMatch(store -> served.lackingIn(store, served).isEmpty());
     }
 
     private CheckResult unlessAccepted(String key, List<Finding> findings) {

@@ -133,7 +133,7 @@ final class RecordComparison {
         List<String> found = new ArrayList<>();
         for (var node : observer.retry("every node's records", reading).entrySet()) {
             Inventory now = node.getValue();
-            SkippedServices.load(restart, now.records(), before);
+            UnloadedServiceRepair.load(restart, now.records(), before);
             Agreement.differences(before, now.records(), now.hidesEmptyClusters()).stream()
                     .filter(counts)
                     .map(one -> Agreement.describe(one, "the stopped server", node.getKey()))

@@ -334,7 +334,7 @@ final class RestartPlan {
                 keepsTargetsWrites && facts.leaving().is(Software.NACOS_3),
                 DefaultNamespace.CARRY_BACK);
         addIf(goesBack() && facts.has(Condition.OFFLINE), DoubleWrite.KEEP_CLOSED);
-        addIf(SkippedServices.arePossible(facts), SkippedServices.LOAD_CANARIES);
+        addIf(UnloadedServiceRepair.mayBeNeeded(facts), UnloadedServiceRepair.LOAD_CANARIES);
         addIf(goesBack(), SingleServerData.VERIFY_RECORDS);
         add(goesBack() ? RecordComparison.TRY_COMPARE : RecordComparison.COMPARE);
         addIf(facts.has(CONFIGS), mayNeedRepair() ? ConfigReads.READ : ConfigReads.READ_OLDEST);

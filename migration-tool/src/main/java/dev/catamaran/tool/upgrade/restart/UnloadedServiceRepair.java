@@ -13,7 +13,7 @@ import java.util.List;
  * them through its old raft, which it closes 5 s into its start, and then never lists the rest. A
  * service that is created again gets its instances from the files, but default settings.
  */
-final class SkippedServices {
+final class UnloadedServiceRepair {
 
     /** The driver's own services are not among the saved records. */
     static final Action LOAD_CANARIES =
@@ -33,10 +33,10 @@ final class SkippedServices {
                         }
                     });
 
-    private SkippedServices() {}
+    private UnloadedServiceRepair() {}
 
     /** In a cluster, the old raft closes only after the servers have started. */
-    static boolean arePossible(RestartFacts facts) {
+    static boolean mayBeNeeded(RestartFacts facts) {
         return facts.goesBack()
                 && facts.cluster().nodes().size() == 1
                 && facts.coming().is(Software.NACOS_1);
@@ -46,11 +46,11 @@ final class SkippedServices {
     static void load(Restart restart, RegistryTable shown, RegistryTable saved) throws IOException {
         RecordChanges absent = RecordChanges.ofAbsentServices(shown, saved);
         if (absent.size() > 0
-                && arePossible(restart.facts())
+                && mayBeNeeded(restart.facts())
                 && restart.cluster().node(restart.node()).runs(Software.NACOS_1)) {
             restart.observer()
                     .say(
-                            "creating %d services again, which Nacos has not loaded"
+                            "Nacos has not loaded %d services from its files; creating them again"
                                     .formatted(absent.services().size()));
             restart.cluster().swaps().write(restart.node(), absent);
         }
