@@ -31,6 +31,7 @@ import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import picocli.CommandLine;
@@ -46,32 +47,6 @@ import picocli.CommandLine.UnmatchedArgumentException;
         description =
                 "Upgrades a running Nacos to 2.5 or 3.x, with its services, configs and users.",
         synopsisSubcommandLabel = "VERB",
-        subcommands = {
-            UpgradeCommand.class,
-            RehearseCommand.class,
-            StatusCommand.class,
-            PhaseCommand.class,
-            HoldCommand.class,
-            ReleaseCommand.class,
-            ExplainCommand.class,
-            AuditCommand.class,
-            DoctorCommand.class,
-            PlanCommand.class,
-            SchemaCommand.class,
-            CompanionCommand.class,
-            BridgeCommand.class,
-            InspectCommand.class,
-            RebuildCommand.class,
-            BackupCommand.class,
-            RestoreCommand.class,
-            ExportCommand.class,
-            MigrateCommand.class,
-            VerifyCommand.class,
-            JobsCommand.class,
-            WarmUpCommand.class,
-            ManCommand.class,
-            CompletionCommand.class
-        },
         footer = {
             "",
             "Exit codes: 0 done, 1 failed, 2 wrong usage, 3 refused (nothing changed),",
@@ -81,6 +56,33 @@ import picocli.CommandLine.UnmatchedArgumentException;
             "A member is started with: catamaran serve --help"
         })
 public final class CatamaranTool implements Runnable {
+
+    private static final List<Class<?>> VERBS =
+            List.of(
+                    UpgradeCommand.class,
+                    RehearseCommand.class,
+                    StatusCommand.class,
+                    PhaseCommand.class,
+                    HoldCommand.class,
+                    ReleaseCommand.class,
+                    ExplainCommand.class,
+                    AuditCommand.class,
+                    DoctorCommand.class,
+                    PlanCommand.class,
+                    SchemaCommand.class,
+                    CompanionCommand.class,
+                    BridgeCommand.class,
+                    InspectCommand.class,
+                    RebuildCommand.class,
+                    BackupCommand.class,
+                    RestoreCommand.class,
+                    ExportCommand.class,
+                    MigrateCommand.class,
+                    VerifyCommand.class,
+                    JobsCommand.class,
+                    WarmUpCommand.class,
+                    ManCommand.class,
+                    CompletionCommand.class);
 
     @Spec private CommandSpec spec;
 
@@ -95,7 +97,27 @@ public final class CatamaranTool implements Runnable {
 
     /** The command line with all its verbs. */
     public static CommandLine commandLine() {
-        return withHelp(new CommandLine(new CatamaranTool(CommandSpec.create())))
+        return commandLine(VERBS);
+    }
+
+    /** Reading the options of all verbs takes half a second, so a named verb stands alone. */
+    private static List<Class<?>> verbsFor(String[] args) {
+        List<Class<?>> named =
+                VERBS.stream()
+                        .filter(
+                                verb ->
+                                        args.length > 0
+                                                && verb.getAnnotation(Command.class)
+                                                        .name()
+                                                        .equals(args[0]))
+                        .toList();
+        return named.isEmpty() ? VERBS : named;
+    }
+
+    private static CommandLine commandLine(List<Class<?>> verbs) {
+        CommandLine root = new CommandLine(new CatamaranTool(CommandSpec.create()));
+        verbs.forEach(root::addSubcommand);
+        return withHelp(root)
                 .registerConverter(Path.class, TypedPath::of)
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 // a step, a container or a file may be named like a verb
@@ -165,7 +187,7 @@ public final class CatamaranTool implements Runnable {
         try {
             // these writers take the terminal's character set, where picocli would take UTF-8
             System.exit(
-                    commandLine()
+                    commandLine(verbsFor(args))
                             .setOut(new PrintWriter(System.out, true))
                             .setErr(new PrintWriter(System.err, true))
                             .execute(args));

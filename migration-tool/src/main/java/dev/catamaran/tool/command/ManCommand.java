@@ -45,7 +45,7 @@ final class ManCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        CommandLine root = spec.root().commandLine();
+        CommandLine root = CatamaranTool.commandLine();
         Path folder = out;
         if (folder == null) {
             spec.commandLine().getOut().print(page(root));

@@ -42,6 +42,19 @@ class HealthTest {
         assertThat(run.cluster.isUncheckedHealthy()).isTrue();
     }
 
+    @Test
+    void aServerThatRefusesToSetTheHealthDoesNotProlongTheOutage() {
+        Simulation run = probingAtStart(1);
+        run.upgrade();
+        run.cluster.restarts.refusesHealth = true;
+
+        Result result = run.rollback();
+
+        assertThat(run.output).anyMatch(line -> line.contains("refuses to set the health"));
+        assertThat(ClientImpactTest.summary(run, result))
+                .containsPattern("no server answered for \\d\\d? s");
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
     void healthSurvivesAnUndo(int servers) {

@@ -106,6 +106,26 @@ class OfflineTest {
         assertEnds(run, run.upgrade(), Outcome.UPGRADED, "2.5.1", node);
     }
 
+    @ParameterizedTest
+    @CsvSource({"1, UPGRADED, 2.5.1", "2, UPGRADED, 2.5.1", "3, UNDONE, 1.4.2"})
+    void aServerOnDerbyThatEndsDuringItsStartIsStartedAgainTwice(
+            int badStarts, Outcome outcome, String release) {
+        Simulation run = cluster(1, 3, "1.4.2");
+        run.cluster.swaps.nodeThatFindsNoLeader = "10.0.0.3:8848";
+        run.cluster.swaps.badStarts = badStarts;
+
+        assertEnds(run, run.upgrade(), outcome, release, "the upgrade");
+    }
+
+    @Test
+    void aRestartOnDerbyStartsAServerAgainThatEndsDuringItsStart() {
+        Simulation run = SwapTest.cluster(1, "2.5.1", "2.5.1");
+        run.cluster.swaps.nodeThatFindsNoLeader = "10.0.0.2:8848";
+        run.cluster.swaps.badStarts = 1;
+
+        assertEnds(run, run.restart(), Outcome.RESTARTED, "2.5.1", "the restart");
+    }
+
     @Test
     void theSummaryTellsAFailedAttemptsOutageFromThePlannedOne() {
         Simulation run = cluster(1, 2, "1.4.2");

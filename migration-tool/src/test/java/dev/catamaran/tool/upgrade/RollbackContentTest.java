@@ -47,6 +47,15 @@ class RollbackContentTest {
     }
 
     @Test
+    void theRollbackOfAnEndedJobTakesTheListOfBetasFromTheDatabase() {
+        Simulation run = singleWithImport();
+        run.cluster.content.asksForEveryBeta = false;
+
+        assertThat(UpgradeReport.headline(run.rollback())).startsWith("Rolled back: ");
+        assertThat(run.cluster.content.asksForEveryBeta).isFalse();
+    }
+
+    @Test
     void aServerThatIsDownKeepsItsConfigsButIsNotReportedAsCompared() {
         Simulation run = singleWithImport();
         run.cluster.machines.get(0).process = Software.NONE;

@@ -37,6 +37,9 @@ final class SimulatedContent implements ContentClient {
     /** The servers that have erased their config files, and so serve none until they restart. */
     final Set<String> withoutFiles = new HashSet<>();
 
+    /** Whether a reading has made a call for the beta of a config that has none. */
+    boolean asksForEveryBeta;
+
     boolean ignoresRepairs;
     boolean unreadable;
     boolean staleCopies;
@@ -78,6 +81,7 @@ final class SimulatedContent implements ContentClient {
             throw new IOException("GET /v1/auth/users answered 403");
         }
         publish(BUSY, "md5-" + historyId);
+        asksForEveryBeta |= askForBeta.test(BUSY.config().orElseThrow());
         Map<ContentKey, String> shown =
                 new HashMap<>(isOnEmptyDatabase.test(cluster.reach(address)) ? Map.of() : items);
         String tenant = cluster.reach(address).version.startsWith("3.") ? "" : ConfigKey.PUBLIC;

@@ -5,6 +5,7 @@ import dev.catamaran.registry.records.InstanceKey;
 import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.registry.records.LegacyExtras;
 import dev.catamaran.registry.records.ServiceKey;
+import dev.catamaran.tool.live.RefusedException;
 import dev.catamaran.tool.model.config.ConfigKey;
 import dev.catamaran.tool.upgrade.SimulatedCluster.Machine;
 import dev.catamaran.tool.upgrade.plan.ClientMove;
@@ -84,6 +85,10 @@ final class SimulatedRestarts implements RestartClient, TrafficControl {
     long delayedUntilMs;
     private long delayedSinceMs = -1;
     private long retransmittedAtMs;
+
+    /** Nacos 1.4 with a server identity lets no user set the health of an instance. */
+    boolean refusesHealth;
+
     boolean hasFilter = true;
 
     boolean hasInstances = true;
@@ -510,6 +515,9 @@ final class SimulatedRestarts implements RestartClient, TrafficControl {
         for (InstanceRecord instance : instances) {
             if (!takesWrites(cluster.reach(address).address)) {
                 throw new IOException("connection reset");
+            }
+            if (refusesHealth) {
+                throw new RefusedException("PUT /v1/ns/health/instance answered 403");
             }
             cluster.setUncheckedHealth(instance.healthy());
         }

@@ -3,6 +3,7 @@ package dev.catamaran.tool.upgrade;
 import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.registry.records.InstanceKey;
 import dev.catamaran.registry.records.InstanceRecord;
+import dev.catamaran.registry.records.ServiceEntry;
 import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.plan.Client;
@@ -49,6 +50,9 @@ final class SimulatedSwaps implements SwapClient {
     /** Whether a returning single server has its services only in its files, as Nacos 1.4 can. */
     boolean returnsUnloaded;
 
+    /** Whether it lists those services, but without their instances. */
+    boolean listsUnloaded;
+
     final Set<ServiceKey> unloaded = new HashSet<>();
     final Set<Canary> unloadedCanaries = new HashSet<>();
 
@@ -81,6 +85,11 @@ final class SimulatedSwaps implements SwapClient {
     /** A node on Derby whose peers all miss the election, so that it stays in its warm-up. */
     String nodeThatStartsAlone = "";
 
+    /** A node on Derby that ends during its next {@link #badStarts} starts. */
+    String nodeThatFindsNoLeader = "";
+
+    int badStarts;
+
     /** Whether the driver has left a server of 2.x nothing to convert. */
     private boolean hasConvertedBetas;
 
@@ -102,7 +111,16 @@ final class SimulatedSwaps implements SwapClient {
     }
 
     boolean usesDerby() {
-        return !(nodeThatMissesElection + nodeThatStartsAlone).isEmpty();
+        return !(nodeThatMissesElection + nodeThatStartsAlone + nodeThatFindsNoLeader).isEmpty();
+    }
+
+    private void launch(SimulatedCluster.Machine machine) {
+        cluster.launch(machine, software(machine.version));
+        if (machine.address.equals(nodeThatFindsNoLeader)
+                && machine.version.equals(target)
+                && badStarts-- > 0) {
+            machine.process = Software.NONE;
+        }
     }
 
     private boolean missesElection(SimulatedCluster.Machine machine) {
@@ -234,7 +252,7 @@ final class SimulatedSwaps implements SwapClient {
                     launchedAtMs = cluster.nowMs();
                     // each keeps its raft log, or all have the same snapshot
                     cluster.coldStart = false;
-                    cluster.launch(machine, software(machine.version));
+                    launch(machine);
                 }
             }
             case CONVERT_CONFIGS, RETURN_CONFIGS -> {
@@ -329,7 +347,7 @@ final class SimulatedSwaps implements SwapClient {
         }
         cluster.stopped(machine).version = release;
         machine.hangsAtStart = release.equals(hangingRelease) || missesElection(machine);
-        cluster.launch(machine, software(release));
+        launch(machine);
     }
 
     @Override
@@ -347,6 +365,9 @@ final class SimulatedSwaps implements SwapClient {
     @Override
     public void write(String address, RecordChanges changes) throws IOException {
         cluster.reach(address);
+        cluster.forbid(
+                !unloaded.isEmpty() && cluster.checksAreOn(address),
+                "a service was probed before it had its own health checker");
         cluster.change(
                 "a write",
                 () -> {
@@ -423,7 +444,12 @@ final class SimulatedSwaps implements SwapClient {
                 ? stored
                 : RegistryTable.of(
                         stored.entries().values().stream()
-                                .filter(one -> !unloaded.contains(one.key()))
+                                .filter(one -> listsUnloaded || !unloaded.contains(one.key()))
+                                .map(
+                                        one ->
+                                                unloaded.contains(one.key())
+                                                        ? ServiceEntry.of(one.service())
+                                                        : one)
                                 .toList());
     }
 }

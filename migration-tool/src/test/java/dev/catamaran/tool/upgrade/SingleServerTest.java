@@ -88,9 +88,11 @@ class SingleServerTest {
         }
     }
 
-    @Test
-    void aRollbackHasNacos14LoadTheServicesThatItsStartHasSkipped() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRollbackHasNacos14LoadTheServicesThatItsStartHasSkipped(boolean areListed) {
         Simulation run = upgraded(1);
+        run.cluster.swaps.listsUnloaded = areListed;
         run.cluster.swaps.returnsUnloaded = true;
 
         Driver.Result result = run.rollback();

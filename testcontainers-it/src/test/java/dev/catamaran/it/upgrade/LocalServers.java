@@ -66,8 +66,11 @@ record LocalServers(
     public synchronized void start(Request request, ServerRole server, String variable)
             throws IOException {
         ServerNode node = at(request.address());
-        node.become(server == ServerRole.NEW ? next : old);
-        node.start();
+        // as on every platform, starting a server that is still starting changes nothing
+        if (!node.isAlive()) {
+            node.become(server == ServerRole.NEW ? next : old);
+            node.start();
+        }
     }
 
     @Override

@@ -31,6 +31,7 @@ public final class ConfigPages {
 
     private static final int FIRST_PAGE_SIZE = 32;
     private static final int MAX_PAGE_SIZE = 1024;
+    private static final int SAMPLED_PAGES = 8;
 
     /** A 3.x server reads the contents too, but does not show how large they are. */
     private static final int MAX_PAGE_SIZE_V3 = 256;
@@ -66,7 +67,7 @@ public final class ConfigPages {
     }
 
     public List<Row> next() throws IOException {
-        Page page = fetch();
+        Page page = fetch(offset / size + 1, size);
         steady &= total < 0 || total == page.total();
         total = page.total();
         offset += size;
@@ -80,6 +81,18 @@ public final class ConfigPages {
         return page.rows();
     }
 
+    /** Instead of a pass: the first 256 rows, and as many from pages spread over the rest. */
+    public List<Row> sample() throws IOException {
+        Page first = fetch(1, FIRST_PAGE_SIZE);
+        long last = (first.total() + FIRST_PAGE_SIZE - 1) / FIRST_PAGE_SIZE;
+        long distance = Math.max(1, (last - 1) / SAMPLED_PAGES);
+        List<Row> rows = new ArrayList<>(first.rows());
+        for (long number = 2; number <= last; number += number < SAMPLED_PAGES ? 1 : distance) {
+            rows.addAll(fetch(number, FIRST_PAGE_SIZE).rows());
+        }
+        return rows;
+    }
+
     /** How many rows the server counted for the last page. */
     public long total() {
         return total;
@@ -90,9 +103,9 @@ public final class ConfigPages {
         return steady;
     }
 
-    private Page fetch() throws IOException {
+    private Page fetch(long number, int rows) throws IOException {
         try {
-            return client.server().stream(call(offset / size + 1, size), this::parse);
+            return client.server().stream(call(number, rows), this::parse);
         } catch (RefusedException | UnreachableException e) {
             throw e;
         } catch (IOException e) {

@@ -4,6 +4,7 @@ import dev.catamaran.registry.records.InstanceKey;
 import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.registry.records.ServiceKey;
 import dev.catamaran.tool.live.Parallel;
+import dev.catamaran.tool.live.RefusedException;
 import dev.catamaran.tool.upgrade.job.RunningJob;
 import dev.catamaran.tool.upgrade.job.Saved;
 import dev.catamaran.tool.upgrade.observer.Observer;
@@ -208,9 +209,7 @@ public record EditGate(Observer observer, RunningJob job, Set<String> accepted) 
                                 .filter(wanted)
                                 .forEach(one -> changed.put(one.key(), one));
                     }
-                    job.cluster()
-                            .restarts()
-                            .setHealth(observer.addresses().get(0), List.copyOf(changed.values()));
+                    setHealth(List.copyOf(changed.values()));
                     restored.addAll(changed.keySet());
                     return changed.keySet().stream()
                             .map(key -> key + " has another health")
@@ -221,6 +220,20 @@ public record EditGate(Observer observer, RunningJob job, Set<String> accepted) 
         }
         if (!restored.isEmpty()) {
             observer.say("restored the health of " + count(restored.size(), "unchecked instance"));
+        }
+    }
+
+    /** A refusal lasts, and waiting for its end would keep clients away for minutes. */
+    private void setHealth(List<InstanceRecord> instances) throws IOException, StepFailedException {
+        try {
+            job.cluster().restarts().setHealth(observer.addresses().get(0), instances);
+        } catch (RefusedException refused) {
+            throw new StepFailedException(
+                    "Nacos refuses to set the health of %s. Deregister them, and register them again: %s"
+                            .formatted(
+                                    Baseline.some(
+                                            instances.stream().map(InstanceRecord::key).toList()),
+                                    refused.getMessage()));
         }
     }
 

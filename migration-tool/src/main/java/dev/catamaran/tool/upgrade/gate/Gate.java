@@ -188,7 +188,13 @@ public final class Gate {
         if (isLast || step.has(Step.Property.ENDANGERS_CONTENT)) {
             fingerprint().require(observer.nowMs());
         }
-        String content = content(step).pass();
+        // the trial's gate compares with the same reading, before any server stops
+        boolean precedesTrial =
+                job.progress().remaining().stream()
+                        .skip(1)
+                        .anyMatch(one -> one.kind() == Step.Kind.PROVE);
+        String content =
+                precedesTrial && step.kind() != Step.Kind.PREFLIGHT ? "" : content(step).pass();
         if (!isLast) {
             return "every node is ready" + content;
         }

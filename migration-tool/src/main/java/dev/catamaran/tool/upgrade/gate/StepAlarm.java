@@ -19,7 +19,7 @@ public final class StepAlarm implements Observer.Alarm {
     private final Timeline timeline;
 
     private volatile List<Started> started = List.of();
-    private volatile String ended = "";
+    private volatile StepFailedException.@Nullable ServerEnded ended;
     private volatile String unmet = "";
 
     // guarded by this
@@ -44,7 +44,7 @@ public final class StepAlarm implements Observer.Alarm {
 
     /** Lets the end of any of these servers' processes fail the step. */
     public void follow(CommandName start, String... addresses) {
-        ended = "";
+        ended = null;
         started = Stream.of(addresses).map(address -> new Started(start, address)).toList();
     }
 
@@ -53,12 +53,13 @@ public final class StepAlarm implements Observer.Alarm {
     }
 
     void checkProcess() throws InterruptedException {
-        for (Started server : ended.isEmpty() ? started : List.<Started>of()) {
+        for (Started server : ended == null ? started : List.<Started>of()) {
             Optional<String> log = platform.logIfEnded(server.command(), server.address());
             if (log.isPresent() && started.contains(server)) {
-                ended =
+                String message =
                         "the server at %s ended after %s. The end of its log:\n%s"
                                 .formatted(server.address(), server.command().key(), log.get());
+                ended = new StepFailedException.ServerEnded(message, server.address());
             }
         }
     }
@@ -82,8 +83,9 @@ public final class StepAlarm implements Observer.Alarm {
 
     @Override
     public synchronized void raise() throws StepFailedException {
-        if (!started.isEmpty() && !ended.isEmpty()) {
-            throw new StepFailedException(ended);
+        StepFailedException end = ended;
+        if (!started.isEmpty() && end != null) {
+            throw end;
         }
         if (armed && harm != null) {
             throw harm;

@@ -14,6 +14,7 @@ import dev.catamaran.tool.upgrade.node.Replay;
 import dev.catamaran.tool.upgrade.node.StartupProgress;
 import dev.catamaran.tool.upgrade.node.TrialStart;
 import dev.catamaran.tool.upgrade.plan.CheckResult;
+import dev.catamaran.tool.upgrade.plan.CheckText;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import dev.catamaran.tool.upgrade.platform.Cleanup;
@@ -226,12 +227,37 @@ public final class HostsPlatform implements ServerControl {
     @Override
     public void checkNode(Request request)
             throws IOException, StepFailedException, InterruptedException {
-        RemoteHost node = at(request.address());
         if (file.replacement().hasOutage()) {
             // a rollback has no check, and an earlier Catamaran may have made the upgrade
-            node.installCatamaran(Facts.parse(node.ask("catamaran-stamp").out()), context.log());
+            RemoteHost node = at(request.address());
+            node.installCatamaran(Facts.parse(node.ask("programs").out()), context.log());
         }
         act(request, "catamaran", "--version");
+    }
+
+    /** A host that cannot be reached is left to the step that needs it. */
+    @Override
+    public void supplyPrograms(ClusterState cluster) throws IOException, InterruptedException {
+        for (RemoteHost node : nodes()) {
+            Output programs = node.ask("programs");
+            Facts facts = Facts.parse(programs.out());
+            if (programs.exitCode() != 0) {
+                continue;
+            }
+            if (facts.is("has-settings")) {
+                node.installCatamaran(facts, context.log());
+                continue;
+            }
+            // only the check also copies a Java, and saves the settings that a cleanup has removed
+            List<Finding> findings = check(cluster, 0, Set.of()).findings();
+            if (!Facts.parse(node.ask("programs").out()).is("has-settings")) {
+                throw new IOException(
+                        "the programs cannot be copied to %s again:\n%s"
+                                .formatted(
+                                        node.host().address(),
+                                        String.join("\n", CheckText.findings(findings))));
+            }
+        }
     }
 
     @Override

@@ -132,9 +132,7 @@ record RemoteHost(ProgramRunner programs, Ssh ssh, UpgradeFile file, Host host) 
     void install(Facts facts, SoftwareArchive nacos, PluginJars plugins, Consumer<String> log)
             throws IOException, InterruptedException {
         boolean companionRuns = facts.is("runs-catamaran-companion");
-        if (!facts.is("runs-catamaran") && !companionRuns) {
-            installCatamaran(facts, log);
-        }
+        installCatamaran(facts, log);
         String stamp = nacos.stamp();
         String withPlugins = stamp + plugins.stamp();
         if (!withPlugins.equals(facts.text("stamp-nacos2"))
@@ -149,6 +147,9 @@ record RemoteHost(ProgramRunner programs, Ssh ssh, UpgradeFile file, Host host) 
 
     void installCatamaran(Facts facts, Consumer<String> log)
             throws IOException, InterruptedException {
+        if (facts.is("runs-catamaran") || facts.is("runs-catamaran-companion")) {
+            return;
+        }
         Bundle catamaran = Bundle.ofCatamaran();
         String stamp = catamaran.stamp();
         if (!stamp.equals(facts.text("stamp-catamaran"))) {

@@ -127,10 +127,11 @@ public final class RunningJob implements TemporarySettings.Journal {
 
     /** Nacos has no list of betas, so without the database's each config takes one call. */
     public Predicate<ConfigKey> betaCandidates() throws InterruptedException {
-
+        // the rollback of a job that has ended does not know the database, so it tries
+        boolean mayUseMysql = usesMysql() || (progress.rollback() && !usesExternalDatabase());
         try {
             return Content.betaCandidates(
-                    usesMysql() ? platform.inspector().databaseDigests() : Set.of());
+                    mayUseMysql ? platform.inspector().databaseDigests() : Set.of());
         } catch (IOException unreadable) {
             return config -> true;
         }

@@ -16,7 +16,6 @@ import dev.catamaran.tool.upgrade.port.ContentClient;
 import dev.catamaran.tool.upgrade.port.ContentClient.StoredConfig;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -30,9 +29,6 @@ import java.util.function.Predicate;
 record HttpContentClient(Function<String, NodeReader> nodes) implements ContentClient {
     /** Well below the 20 connections of a server's database pool. */
     private static final int PARALLEL = 4;
-
-    /** A sample has twice as many configs, which a server answers within a second or two. */
-    private static final int OLDEST_SAMPLED = 250;
 
     private static final ConfigKey CANARY = CanaryCalls.configKey(Canary.FIRST_CONFIG);
 
@@ -87,22 +83,12 @@ record HttpContentClient(Function<String, NodeReader> nodes) implements ContentC
     /** A server that erases its config files while it writes them loses the oldest configs. */
     @Override
     public List<StoredConfig> sample(String address) throws IOException {
-        List<StoredConfig> sample = new ArrayList<>();
-        long count = 0;
-        for (ConfigPages pages = configs(address).pagesOfAllNamespaces(); pages.hasNext(); ) {
-            for (ConfigPages.Row row : pages.next()) {
-                long distance = Math.max(1, (pages.total() - 1) / OLDEST_SAMPLED);
+        return configs(address).pagesOfAllNamespaces().sample().stream()
+                .filter(row -> !row.shadow() && !row.key().group().equals(Canary.GROUP))
                 // clients of 2.x that ask for the namespace public get the default one
-                boolean isReadable =
-                        !row.shadow()
-                                && !row.key().namespace().equals(ConfigKey.PUBLIC)
-                                && !row.key().group().equals(Canary.GROUP);
-                if (isReadable && (count++ < OLDEST_SAMPLED || count % distance == 0)) {
-                    sample.add(new StoredConfig(row.key(), row.md5()));
-                }
-            }
-        }
-        return sample;
+                .filter(row -> !row.key().namespace().equals(ConfigKey.PUBLIC))
+                .map(row -> new StoredConfig(row.key(), row.md5()))
+                .toList();
     }
 
     @Override

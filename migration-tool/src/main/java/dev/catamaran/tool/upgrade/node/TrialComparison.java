@@ -141,8 +141,13 @@ public record TrialComparison(
 
     /** A database plugin can store the default namespace under an ID of its own. */
     static void requireDefaultNamespace(Side from, Side to) throws IOException {
-        Optional<String> before = new Namespaces(from.server(), from.kind()).defaultId();
-        Optional<String> after = new Namespaces(to.server(), to.kind()).defaultId();
+        List<Optional<String>> ids =
+                Parallel.map(
+                        List.of(from, to),
+                        2,
+                        side -> new Namespaces(side.server(), side.kind()).defaultId());
+        Optional<String> before = ids.get(0);
+        Optional<String> after = ids.get(1);
         boolean isMigrated = before.equals(Optional.of("")) && to.kind().isV3();
         if (before.isPresent() && after.isPresent() && !before.equals(after) && !isMigrated) {
             throw new Replay.AnswersDifferException(

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The writes that turn one set of persistent records into another. Health does not count. */
@@ -50,14 +51,22 @@ public record RecordChanges(
         return new RecordChanges(services, clusters, List.of(), List.of());
     }
 
-    /** The settings of the services that are absent, also if those are the defaults. */
-    public static RecordChanges ofAbsentServices(RegistryTable from, RegistryTable to) {
+    /**
+     * The settings of the services that are absent or lack all their instances, also if those
+     * settings are the defaults.
+     */
+    public static RecordChanges ofUnloadedServices(RegistryTable from, RegistryTable to) {
+        Predicate<ServiceEntry> isLoaded =
+                entry ->
+                        from.entry(entry.key())
+                                .filter(
+                                        shown ->
+                                                !shown.instances().isEmpty()
+                                                        || entry.instances().isEmpty())
+                                .isPresent();
         List<ServiceEntry> absent =
                 VisibleRecords.of(to, false).entries().values().stream()
-                        .filter(
-                                entry ->
-                                        !Agreement.isBlank(entry)
-                                                && from.entry(entry.key()).isEmpty())
+                        .filter(entry -> !Agreement.isBlank(entry) && !isLoaded.test(entry))
                         .toList();
         return new RecordChanges(
                 absent.stream().map(ServiceEntry::service).toList(),

@@ -133,6 +133,12 @@ public interface PlatformInspector {
         return Set.of();
     }
 
+    /**
+     * Gives the nodes this release's programs, for a run that has no check. A cleanup may have
+     * removed them, or an earlier release may have begun the job.
+     */
+    default void supplyPrograms(ClusterState cluster) throws IOException, InterruptedException {}
+
     /** Fails if a single server cannot return from this release, as after a cleanup. */
     default void requireWayBack(String release) throws IOException, InterruptedException {}
 

@@ -56,10 +56,21 @@ public sealed class StepFailedException extends Exception {
         }
     }
 
-    /**
-     * Servers on Derby have erased their config files, which only a restart brings back. That
-     * happens if a leader is announced while a starting server writes them.
-     */
+    /** A started server's process has ended by itself. */
+    public static final class ServerEnded extends StepFailedException {
+        private final String node;
+
+        public ServerEnded(String message, String node) {
+            super(message);
+            this.node = node;
+        }
+
+        public String node() {
+            return node;
+        }
+    }
+
+    /** Servers of a cluster on Derby had a bad start, which only another one repairs. */
     public static final class RestartNeeded extends StepFailedException {
         private final transient List<String> nodes;
 

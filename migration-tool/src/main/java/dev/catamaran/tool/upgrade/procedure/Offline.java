@@ -127,6 +127,7 @@ class Offline extends Direct {
         String target = silent.orElse(server.version());
         try {
             planning.platform().requireWayBack(target);
+            planning.platform().supplyPrograms(cluster);
         } catch (IOException e) {
             throw new StepFailedException("the rollback cannot begin: " + e.getMessage());
         }

@@ -11,6 +11,7 @@ import dev.catamaran.tool.upgrade.port.StepFailedException;
 import dev.catamaran.tool.upgrade.port.TrafficControl.Access;
 import dev.catamaran.tool.upgrade.watch.Expectation;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -205,11 +206,11 @@ final class AllServers {
         restart.watcher()
                 .alarm()
                 .follow(server.start(), observer.addresses().toArray(String[]::new));
-        DerbyLeaderMove election = new DerbyLeaderMove(restart);
-        observer.await(
-                "every server to answer",
-                observer.file().times().start(),
-                () -> silent(restart, server, election));
+        DerbyStart election = new DerbyStart(restart);
+        Observer.Check answering = () -> silent(restart, server, election);
+        Duration limit = observer.file().times().start();
+        DerbyStart.repeatIfEnded(
+                restart, () -> observer.await("every server to answer", limit, answering));
     }
 
     /** Nacos 2.x only copies betas and tags, and the driver has done that on MySQL. */
@@ -249,8 +250,7 @@ final class AllServers {
         }
     }
 
-    private static List<String> silent(
-            Restart restart, ManagedServer server, DerbyLeaderMove election)
+    private static List<String> silent(Restart restart, ManagedServer server, DerbyStart election)
             throws IOException, InterruptedException {
         renewMissingRules(restart, restart.observer().addresses());
         List<String> silent = new ArrayList<>();

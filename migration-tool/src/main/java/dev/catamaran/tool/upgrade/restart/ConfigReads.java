@@ -1,7 +1,6 @@
 package dev.catamaran.tool.upgrade.restart;
 
 import dev.catamaran.tool.live.Parallel;
-import dev.catamaran.tool.upgrade.job.Mark;
 import dev.catamaran.tool.upgrade.job.Saved;
 import dev.catamaran.tool.upgrade.observer.Observer;
 import dev.catamaran.tool.upgrade.plan.Baseline;
@@ -25,8 +24,6 @@ final class ConfigReads {
 
     /** A server hears of a new config within seconds, and may refuse logins in its first five. */
     private static final Duration LIMIT = Duration.ofSeconds(10);
-
-    private static final int MAX_REPAIRS = 2;
 
     /** Leaves out what the old server does not serve either, such as a name that Nacos refuses. */
     static final Action SAMPLE = Action.unlessStopped("sample-configs", ConfigReads::sample);
@@ -91,10 +88,11 @@ final class ConfigReads {
         if (problems.isEmpty()) {
             return;
         }
-        if (DerbyLeaderMove.isNeeded(observer.state())
-                && restart.job().number(Mark.REPAIRS) < MAX_REPAIRS) {
+        if (DerbyStart.mayRepeat(restart, observer.state())) {
+            // a server erases its files if a leader is announced while it writes them
             throw new StepFailedException.RestartNeeded(
-                    String.join("\n", problems), List.copyOf(unserved.keySet()));
+                    String.join("\n", problems) + ". A restart writes the files again",
+                    List.copyOf(unserved.keySet()));
         }
         if (restart.facts().goesBack()) {
             restart.recordDifferences(problems);

@@ -286,6 +286,7 @@ final class RestartPlan {
         verifyData(keepsTargetsWrites);
         addIf(closes, EphemeralSnapshot.RESTORE);
         add(ClientAccess.ADMIT, Outage.END);
+        addIf(UnloadedServiceRepair.mayBeNeeded(facts), ExpiryPause.RESUME);
         addIf(facts.is(ROLLBACK), SingleServerData.RELEASE_OLD_JOB);
         add(Readiness.AWAIT_READY, CatchUp.REFRESH_LISTS, EphemeralSnapshot.RESTORE_EDITS);
         addIf(facts.has(CONFIGS), ConfigReads.READ);

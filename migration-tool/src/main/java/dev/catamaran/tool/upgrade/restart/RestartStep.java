@@ -154,7 +154,7 @@ public final class RestartStep {
     }
 
     private void beginRepair(StepFailedException.RestartNeeded needed) throws IOException {
-        observer.say(needed.getMessage() + ". A restart writes the files again");
+        observer.say(String.valueOf(needed.getMessage()));
         watcher.alarm().unfollow();
         job.set(Mark.REPAIRS, job.number(Mark.REPAIRS) + 1);
     }

@@ -92,11 +92,10 @@ final class ServerProcess {
     /** Waits for a sign of the started server. */
     static void awaitStart(Restart restart, Observer.Check sign)
             throws IOException, StepFailedException, InterruptedException {
-        restart.job()
-                .awaitStart(
-                        restart.facts().coming().start(),
-                        restart.node(),
-                        new DerbyLeaderMove(restart).whileUnmet(sign));
+        CommandName start = restart.facts().coming().start();
+        Observer.Check check = new DerbyStart(restart).whileUnmet(sign);
+        DerbyStart.repeatIfEnded(
+                restart, () -> restart.job().awaitStart(start, restart.node(), check));
     }
 
     static Observer.Check answers(Restart restart) {

@@ -5,13 +5,15 @@ import dev.catamaran.tool.upgrade.observer.Observer;
 import dev.catamaran.tool.upgrade.plan.RecordChanges;
 import dev.catamaran.tool.upgrade.plan.Software;
 import dev.catamaran.tool.upgrade.port.Canary;
+import dev.catamaran.tool.upgrade.port.StepFailedException;
 import java.io.IOException;
 import java.util.List;
 
 /**
  * Has a returning single server of Nacos 1.4 load the services that its start has skipped. It loads
  * them through its old raft, which it closes 5 s into its start, and then never lists the rest. A
- * service that is created again gets its instances from the files, but default settings.
+ * service that it was loading at that moment stays empty, and its cleanup of empty services would
+ * delete the files. A service that is created or saved again gets its instances from the files.
  */
 final class UnloadedServiceRepair {
 
@@ -42,16 +44,19 @@ final class UnloadedServiceRepair {
                 && facts.coming().is(Software.NACOS_1);
     }
 
-    /** Creates the saved services that the server does not show, with their settings. */
-    static void load(Restart restart, RegistryTable shown, RegistryTable saved) throws IOException {
-        RecordChanges absent = RecordChanges.ofAbsentServices(shown, saved);
+    /** Saves the services that the server has not loaded, with their settings. */
+    static void load(Restart restart, RegistryTable shown, RegistryTable saved)
+            throws IOException, StepFailedException, InterruptedException {
+        RecordChanges absent = RecordChanges.ofUnloadedServices(shown, saved);
         if (absent.size() > 0
                 && mayBeNeeded(restart.facts())
                 && restart.cluster().node(restart.node()).runs(Software.NACOS_1)) {
             restart.observer()
                     .say(
-                            "Nacos has not loaded %d services from its files; creating them again"
+                            "Nacos has not loaded %d services from its files; saving them again"
                                     .formatted(absent.services().size()));
+            // a new service has the default health checker until its clusters are saved
+            restart.pause().begin(List.of(restart.node()));
             restart.cluster().swaps().write(restart.node(), absent);
         }
     }

@@ -93,5 +93,5 @@ require_kept() {
 
 require_programs() {
     as_user test -x "$dir/catamaran/bin/catamaran" ||
-        fail "$dir has been cleaned up. Run catamaran upgrade check first, which copies the programs again; its finding no-way does not matter"
+        fail "$dir has been cleaned up. Run catamaran upgrade check, which copies the programs again"
 }

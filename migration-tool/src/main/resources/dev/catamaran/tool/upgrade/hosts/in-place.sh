@@ -217,5 +217,4 @@ boot() {
 # way_back LATER-SERVER: fails if a cleanup has removed what the return from it needs.
 way_back() {
     has_stub || require_kept "$dir/$(kept_name "$1")"
-    require_programs
 }

@@ -72,6 +72,17 @@ catamaran() {
 catamaran_stamp() {
     echo "stamp-catamaran=$(as_user cat "$dir/catamaran/.catamaran-stamp" 2>/dev/null)"
 }
+
+# Which Catamaran the node has, and whether a server uses it.
+programs() {
+    local name
+    catamaran_stamp
+    if as_user test -e "$dir/settings.json"; then echo has-settings=1; fi
+    for name in catamaran catamaran-companion; do
+        [ -z "$(pids_of "$name")" ] || echo "runs-$name=1"
+    done
+}
+
 # The driver calls this after the last script, so that a text that is cut off does nothing.
 main() {
     case $1 in

@@ -43,5 +43,4 @@ kept_folders() { :; }
 
 way_back() {
     [ "$unit" != none ] || require_kept "$dir/nacos1"
-    require_programs
 }

@@ -111,7 +111,7 @@ final class SimulatedHosts implements Setup {
         return new CommandTranslator(context, new HostsPlatform(context));
     }
 
-    private SimulatedHost at(String address) {
+    SimulatedHost at(String address) {
         return hosts.get(address.substring(0, address.indexOf(':')));
     }
 

@@ -2,9 +2,11 @@ package dev.catamaran.tool.upgrade.restart;
 
 import dev.catamaran.tool.derby.DerbySnapshot;
 import dev.catamaran.tool.upgrade.job.Mark;
+import dev.catamaran.tool.upgrade.job.RunningJob;
 import dev.catamaran.tool.upgrade.observer.Observer;
 import dev.catamaran.tool.upgrade.plan.ClusterState;
 import dev.catamaran.tool.upgrade.plan.NodeState;
+import dev.catamaran.tool.upgrade.port.StepFailedException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -12,7 +14,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Wakes a starting server on Derby that has missed its cluster's election. Nacos's {@code
+ * Gets the servers of a cluster on Derby through their start, in which they read all configs
+ * through raft.
+ *
+ * <p>A server that has missed its cluster's election must be woken. Nacos's {@code
  * EmbeddedDumpService} waits for the next announcement of a leader, even if the server already
  * knows one, and the server opens its HTTP port only afterwards.
  *
@@ -20,7 +25,7 @@ import java.util.stream.Stream;
  * announcement makes that one erase them. So each wait is twice as long as the last, and {@link
  * ConfigReads} finds a server that was disturbed nevertheless.
  */
-final class DerbyLeaderMove {
+final class DerbyStart {
 
     /** Counted from the first answer of a server that has started at the same time. */
     private static final long FIRST_WAIT_TOGETHER_MS = 15_000;
@@ -28,13 +33,15 @@ final class DerbyLeaderMove {
     /** Counted from the start of a server whose peers run. */
     private static final long FIRST_WAIT_ALONE_MS = 60_000;
 
+    private static final int MAX_REPAIRS = 2;
+
     private record Transfer(String through, String successor) {}
 
     private final Restart restart;
     private long waitMs;
     private long dueAtMs = Long.MAX_VALUE;
 
-    DerbyLeaderMove(Restart restart) {
+    DerbyStart(Restart restart) {
         this.restart = restart;
         long first =
                 restart.facts().stopsAllServers() ? FIRST_WAIT_TOGETHER_MS : FIRST_WAIT_ALONE_MS;
@@ -42,9 +49,38 @@ final class DerbyLeaderMove {
     }
 
     /** Whether the servers are a cluster that keeps its configs in Derby. */
-    static boolean isNeeded(ClusterState cluster) {
+    private static boolean isNeeded(ClusterState cluster) {
         return cluster.nodes().stream()
                 .anyMatch(node -> node.leaders().containsKey(DerbySnapshot.GROUP));
+    }
+
+    /** Whether a server that had a bad start gets another one. */
+    static boolean mayRepeat(Restart restart, ClusterState cluster) {
+        boolean usesDerby =
+                restart.facts().has(RestartFacts.Condition.OFFLINE)
+                        ? !restart.job().usesExternalDatabase()
+                        : isNeeded(cluster);
+        return usesDerby && restart.job().number(Mark.REPAIRS) < MAX_REPAIRS;
+    }
+
+    /**
+     * Waits for started servers, and asks for another start of one that ends meanwhile. If its
+     * first read takes more than 2 s, a server asks the leader instead. It looks the leader up only
+     * every 5 to 10 s, and {@code EmbeddedDumpService} ends the process if it knows none yet.
+     */
+    static void repeatIfEnded(Restart restart, RunningJob.Work wait)
+            throws IOException, StepFailedException, InterruptedException {
+        try {
+            wait.run();
+        } catch (StepFailedException.ServerEnded ended) {
+            if (!mayRepeat(restart, restart.facts().cluster())) {
+                throw ended;
+            }
+            restart.job().store().log(String.valueOf(ended.getMessage()));
+            throw new StepFailedException.RestartNeeded(
+                    ended.node() + " has ended during its start, and is started again",
+                    List.of(ended.node()));
+        }
     }
 
     /** The same check for one starting server, which also moves the leader when that is due. */
