@@ -42,6 +42,25 @@ class HealthTest {
         assertThat(run.cluster.isUncheckedHealthy()).isTrue();
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void aProbeWhoseResultArrivesAfterTheOutageIsTakenBack(int servers) {
+        Simulation run = probingAtStart(servers);
+        run.cluster.hook =
+                what -> {
+                    if (run.output.get(run.output.size() - 1).contains("settling for")
+                            && what.equals("pause")) {
+                        run.cluster.setUncheckedHealth(false);
+                        run.cluster.hook = any -> {};
+                    }
+                };
+
+        Result result = run.upgrade();
+
+        assertThat(result.outcome()).as(result.message()).isEqualTo(Outcome.UPGRADED);
+        assertThat(run.cluster.isUncheckedHealthy()).isTrue();
+    }
+
     @Test
     void aServerThatRefusesToSetTheHealthDoesNotProlongTheOutage() {
         Simulation run = probingAtStart(1);

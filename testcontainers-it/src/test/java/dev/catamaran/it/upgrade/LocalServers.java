@@ -53,7 +53,7 @@ record LocalServers(
     }
 
     @Override
-    public Optional<String> savedRelease(String address) {
+    public Optional<String> savedRelease(String address, String later) {
         return Optional.of(old.version());
     }
 

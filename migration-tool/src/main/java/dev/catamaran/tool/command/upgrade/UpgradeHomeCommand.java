@@ -13,7 +13,9 @@ import dev.catamaran.tool.schema.ConfigConversion;
 import dev.catamaran.tool.upgrade.home.ClusterData;
 import dev.catamaran.tool.upgrade.home.DataCopy;
 import dev.catamaran.tool.upgrade.home.RecordReturn;
+import dev.catamaran.tool.upgrade.home.StandaloneData;
 import dev.catamaran.tool.upgrade.home.StoppedHome;
+import dev.catamaran.tool.upgrade.platform.DataChange;
 import java.io.BufferedOutputStream;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -157,6 +159,13 @@ final class UpgradeHomeCommand implements Callable<Integer> {
             description = "With set-aside, return-derby and the two packs: the earlier release.")
     private String earlier = "";
 
+    @Option(
+            names = DataChange.TAKE_HEALTH,
+            description =
+                    "With set-aside, for-release and pack-old: give the instances the health that"
+                            + " they have in the export on standard input.")
+    private boolean takesHealth;
+
     @Option(names = "--json", description = "Print the outcome as JSON; not with the packs.")
     private boolean json;
 
@@ -203,7 +212,7 @@ final class UpgradeHomeCommand implements Callable<Integer> {
                         new ConfigConversion(earlier, release, !isOld))
                 .pack(
                         isOld ? oldData() : home.resolve("data"),
-                        UpgradeHomeCommand::exportOnInput,
+                        served(),
                         Files.createTempDirectory("catamaran-pack"),
                         out);
     }
@@ -245,10 +254,7 @@ final class UpgradeHomeCommand implements Callable<Integer> {
             }
             return StoppedHome.at(home)
                     .forRelease(
-                            nacos,
-                            Member.parse(address).orElseThrow(),
-                            UpgradeHomeCommand::exportOnInput,
-                            System.getenv());
+                            nacos, Member.parse(address).orElseThrow(), served(), System.getenv());
         }
         if (action.startsWith("return-") && nacos != null) {
             StoppedHome.at(home);
@@ -287,7 +293,7 @@ final class UpgradeHomeCommand implements Callable<Integer> {
                 ? DataCopy.back(data, release)
                 : new DataCopy(
                                 Member.parse(address).stream().mapToInt(Member::port).findAny(),
-                                UpgradeHomeCommand::exportOnInput,
+                                served(),
                                 Optional.of(System.in).filter(in -> !members.isEmpty()),
                                 earlier)
                         .inPlace(data, release);
@@ -297,6 +303,12 @@ final class UpgradeHomeCommand implements Callable<Integer> {
         return action.equals("return-derby")
                 ? DataCopy.returnDerby(later, old, ConfigConversion.back(earlier, release))
                 : RecordReturn.run(later, old);
+    }
+
+    private StandaloneData.Served served() throws IOException {
+        return takesHealth
+                ? new StandaloneData.LastReading(exportOnInput())
+                : UpgradeHomeCommand::exportOnInput;
     }
 
     /** The files of Nacos 1.3.1 and 1.3.2 lack the records. */

@@ -3,7 +3,6 @@ package dev.catamaran.tool.upgrade.driver;
 import dev.catamaran.tool.upgrade.job.JobProgress;
 import dev.catamaran.tool.upgrade.job.JobSpec;
 import dev.catamaran.tool.upgrade.job.JobSpec.Purpose;
-import dev.catamaran.tool.upgrade.job.Mark;
 import dev.catamaran.tool.upgrade.observer.Observer;
 import dev.catamaran.tool.upgrade.plan.Held;
 import dev.catamaran.tool.upgrade.port.PlatformInspector;
@@ -51,10 +50,7 @@ public record Admission(
         }
         if (purpose == Purpose.UPGRADE && !resumed.get().rollback()) {
             refuseAnotherInstallation(resumed.get());
-            // within a restart, the copying would keep a server down for longer
-            if (!resumed.get().has(Mark.NODE)) {
-                platform.supplyPrograms(observer.state());
-            }
+            platform.supplyPrograms(observer.state());
         }
         return Optional.of(procedure.resume(planning(), resumed.get()));
     }

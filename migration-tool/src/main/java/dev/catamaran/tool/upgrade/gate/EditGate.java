@@ -176,8 +176,8 @@ public record EditGate(Observer observer, RunningJob job, Set<String> accepted) 
     }
 
     /**
-     * Takes back the probes of a server that has started beside running ones. Applications may have
-     * set a health meanwhile, so only the changes that the server has logged as its own count.
+     * Takes back the probes of a server that has just started. Applications may have set a health
+     * meanwhile, so only the changes that the server has logged as its own count.
      */
     public void undoProbes(String node)
             throws IOException, StepFailedException, InterruptedException {

@@ -6,6 +6,7 @@ import dev.catamaran.registry.convert.Conversion;
 import dev.catamaran.registry.convert.Converted;
 import dev.catamaran.registry.convert.Loss;
 import dev.catamaran.registry.convert.V2Service;
+import dev.catamaran.registry.digest.RegistryTable;
 import dev.catamaran.registry.records.InstanceRecord;
 import dev.catamaran.registry.records.ServiceEntry;
 import dev.catamaran.registry.v1.BatchRequests;
@@ -90,6 +91,36 @@ public final class StandaloneData {
     @FunctionalInterface
     public interface Served {
         RecordSet read() throws IOException, Refusal;
+
+        /** The records of the files, with whatever the server knew better. */
+        default RecordSet complete(RecordSet stored) {
+            return stored;
+        }
+    }
+
+    /**
+     * The server's last reading, which also gives the instances their health. Nacos 1.x keeps the
+     * results of its probes only in memory. The next release would list dead instances as healthy
+     * until it has probed them, and store each result through raft while it starts.
+     */
+    public record LastReading(RecordSet read) implements Served {
+
+        @Override
+        public RecordSet complete(RecordSet stored) {
+            RegistryTable table = stored.table();
+            for (ServiceEntry entry : read.table().entries().values()) {
+                for (InstanceRecord shown : entry.instances().values()) {
+                    Optional<InstanceRecord> outdated =
+                            table.entry(entry.key())
+                                    .map(service -> service.instances().get(shown.key()))
+                                    .filter(instance -> instance.healthy() != shown.healthy());
+                    if (outdated.isPresent()) {
+                        table = table.with(outdated.get().withHealthy(shown.healthy()));
+                    }
+                }
+            }
+            return new RecordSet(table, stored.overrides());
+        }
     }
 
     /** Empty for a server that has never stored a record. */
@@ -124,7 +155,7 @@ public final class StandaloneData {
                         "%s: %s. %s".formatted(finding.where(), finding.what(), finding.todo()));
             }
         }
-        return stack.map(StackRecords::records).orElse(RecordSet.EMPTY);
+        return served.complete(stack.map(StackRecords::records).orElse(RecordSet.EMPTY));
     }
 
     /** Writes the three raft groups of the 2.x store, and returns the number of instances. */

@@ -220,8 +220,10 @@ public final class HostsPlatform implements ServerControl {
     }
 
     @Override
-    public Optional<String> savedRelease(String address) throws IOException, InterruptedException {
-        return Optional.of(Facts.parse(at(address).ask("saved-release").out()).text("release"));
+    public Optional<String> savedRelease(String address, String later)
+            throws IOException, InterruptedException {
+        return Optional.of(
+                Facts.parse(at(address).ask("saved-release", later).out()).text("release"));
     }
 
     @Override
@@ -370,7 +372,9 @@ public final class HostsPlatform implements ServerControl {
             case SET_ASIDE -> {
                 String old = name(request, ServerRole.OLD);
                 String later = name(request, ServerRole.NEW);
-                act(request, Input.of(input), List.of("copy-home", old, later));
+                List<String> health =
+                        options.stream().filter(DataChange.TAKE_HEALTH::equals).toList();
+                act(request, Input.of(input), join(List.of("copy-home", old, later), health));
             }
             case PUT_BACK -> {} // the old home was only read
             default -> act(request, Input.of(input), join(List.of("catamaran"), verb));

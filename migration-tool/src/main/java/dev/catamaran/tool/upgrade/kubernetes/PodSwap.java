@@ -75,7 +75,7 @@ record PodSwap(
             set.waiter().forPod(pod, Pod::isRunning);
             data.fillClaim(pod);
 
-            // the verb reads its input only for Nacos 1.3, and the sender must not be cut off
+            // the verb reads its input only for Nacos 1.x, and the sender must not be cut off
             String whole =
                     input.isEmpty() ? script : "cat >/tmp/records && " + script + " </tmp/records";
             set.api().exec(pod, container(), whole, input);

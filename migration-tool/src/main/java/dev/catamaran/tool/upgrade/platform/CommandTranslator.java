@@ -120,7 +120,7 @@ public final class CommandTranslator implements Platform {
             case STOP_SAME -> control.stop(request, ServerRole.SAME);
             case PREPARE_CATAMARAN -> {
                 // only Nacos 1.3 needs it, and starting a JVM would lengthen the gap
-                if (control.savedRelease(request.address())
+                if (control.savedRelease(request.address(), request.to())
                         .flatMap(MemberVersion::parse)
                         .map(Trait.KEEPS_RECORDS_ONLY_IN_MEMORY::test)
                         .orElse(true)) {
@@ -225,7 +225,7 @@ public final class CommandTranslator implements Platform {
     /** A rollback of a job that has ended learns the earlier release from the node. */
     private String earlier(Request request) throws IOException, InterruptedException {
         return request.from().isEmpty()
-                ? control.savedRelease(request.address()).orElse("")
+                ? control.savedRelease(request.address(), request.to()).orElse("")
                 : request.from();
     }
 
@@ -270,6 +270,10 @@ public final class CommandTranslator implements Platform {
                                         .filter(Files::exists);
                         default -> Optional.empty();
                     };
+        }
+        if (Trait.NACOS_1.test(request.from())
+                && records.equals(Optional.of(CommandProcess.carriedFile(context.job())))) {
+            options.add(DataChange.TAKE_HEALTH);
         }
         control.changeData(request, change, options, records);
     }

@@ -33,6 +33,9 @@ public enum DataChange {
     /** Restores the data that {@link #SET_ASIDE} saved, and moves the target's data away. */
     PUT_BACK;
 
+    /** The option by which a conversion takes the instances' health from its input. */
+    public static final String TAKE_HEALTH = "--take-health";
+
     /** The arguments of {@code catamaran}. */
     public List<String> verb(String home, List<String> options) {
         String action = name().toLowerCase(Locale.ROOT).replace('_', '-');

@@ -33,7 +33,8 @@ public interface ServerControl extends PlatformInspector {
     Optional<ProcessSettings> savedSettings(String address) throws IOException;
 
     @Override
-    default Optional<String> savedRelease(String address) throws IOException, InterruptedException {
+    default Optional<String> savedRelease(String address, String later)
+            throws IOException, InterruptedException {
         return savedSettings(address).map(ProcessSettings::version);
     }
 

@@ -173,8 +173,9 @@ public interface PlatformInspector {
         throw new IOException("this platform cannot read the database");
     }
 
-    /** The release that a node ran when the check saved its settings. */
-    default Optional<String> savedRelease(String address) throws IOException, InterruptedException {
+    /** The release that a node ran before this later one, as the check has saved it. */
+    default Optional<String> savedRelease(String address, String later)
+            throws IOException, InterruptedException {
         return Optional.empty();
     }
 

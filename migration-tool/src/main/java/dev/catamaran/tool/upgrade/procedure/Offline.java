@@ -60,7 +60,7 @@ class Offline extends Direct {
                 withStepsBack(planning, upgrade, List.of(new Step(Kind.RETURN, 0, "", target)))
                         .with(Mark.NODE, cluster.nodes().get(0).address());
         if (back.spec().from().isEmpty()) {
-            back = back.with(back.spec().withFrom(earlierRelease(planning, cluster)));
+            back = back.with(back.spec().withFrom(earlierRelease(planning, cluster, target)));
         }
         if (planning.replacing().isEmpty()) {
             return back;
@@ -85,10 +85,12 @@ class Offline extends Direct {
     }
 
     /** Only for the plan's text, so a node that cannot tell it stops nothing. */
-    private static String earlierRelease(Planning planning, ClusterState cluster)
+    private static String earlierRelease(Planning planning, ClusterState cluster, String target)
             throws InterruptedException {
         try {
-            return planning.platform().savedRelease(cluster.nodes().get(0).address()).orElse("");
+            return planning.platform()
+                    .savedRelease(cluster.nodes().get(0).address(), target)
+                    .orElse("");
         } catch (IOException unknown) {
             return "";
         }

@@ -205,7 +205,11 @@ final class ClusterTransfer {
 
     /** A release that cannot be read may be 1.x. */
     private static boolean mayReturnTo1x(Restart restart) throws IOException, InterruptedException {
-        String release = restart.job().inspector().savedRelease(restart.node()).orElse("");
+        String release =
+                restart.job()
+                        .inspector()
+                        .savedRelease(restart.node(), restart.step().to())
+                        .orElse("");
         return !Trait.SERVES_GRPC.test(release);
     }
 

@@ -67,6 +67,16 @@ final class RecordComparison {
     static final Action TRY_RESTORE_HEALTH =
             RESTORE_HEALTH.orWarn(restart -> "check the health of instances whose checker is NONE");
 
+    /** Nacos stores the results of its first probes one by one, so some arrive after the outage. */
+    static final Action UNDO_PROBES =
+            Action.always(
+                    "undo-late-probes",
+                    restart -> {
+                        for (String node : restart.observer().addresses()) {
+                            restart.gate().edits().undoProbes(node);
+                        }
+                    });
+
     private RecordComparison() {}
 
     private static void save(Restart restart, Duration limit)

@@ -292,6 +292,7 @@ final class RestartPlan {
         addIf(facts.has(CONFIGS), ConfigReads.READ);
         addIf(!goesBack(), Readiness.REQUIRE_FINGERPRINT);
         settle();
+        addIf(facts.coming().isNacos2OrLater(), RecordComparison.UNDO_PROBES);
     }
 
     /** A server of a cluster on Derby that lacks config files is restarted within the outage. */
@@ -379,6 +380,7 @@ final class RestartPlan {
         addIf(facts.has(CONFIGS) && !mayNeedRepair(), ConfigReads.READ);
         addIf(!goesBack(), Readiness.REQUIRE_FINGERPRINT);
         settle();
+        addIf(facts.coming().isNacos2OrLater(), RecordComparison.UNDO_PROBES);
     }
 
     private void restartAllServers() {

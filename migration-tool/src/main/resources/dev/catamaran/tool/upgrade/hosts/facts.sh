@@ -207,6 +207,9 @@ facts() {
 
 ports() { catamaran upgrade ports --json "$@"; }
 
+# saved_release LATER-RELEASE: a check after that release's start has saved its settings instead.
 saved_release() {
-    as_user grep -oE '"version" *: *"[^"]*"' "$dir/settings.json" | sed -nE '1s/.*"([^"]*)"$/release=\1/p'
+    local file=$dir/before-$1/settings.json
+    as_user test -e "$file" || file=$dir/settings.json
+    as_user grep -oE '"version" *: *"[^"]*"' "$file" | sed -nE '1s/.*"([^"]*)"$/release=\1/p'
 }

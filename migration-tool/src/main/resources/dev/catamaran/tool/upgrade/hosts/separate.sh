@@ -28,10 +28,10 @@ stop_old() {
     if [ "$(old_server "$1")" = nacos1 ]; then stop_nacos nacos1 "$unit"; else stop_new "$1"; fi
 }
 
-# copy_home EARLIER-SERVER LATER-SERVER
+# copy_home EARLIER-SERVER LATER-SERVER [OPTION...]
 copy_home() {
     [ "$(old_server "$1")" = nacos1 ] || home=$dir/$1
-    catamaran upgrade home for-release "$home" --nacos "$(home_of "$2")" --address "$address"
+    catamaran upgrade home for-release "$home" --nacos "$(home_of "$2")" --address "$address" "${@:3}"
 }
 
 java_for() { echo "$java"; }

@@ -128,6 +128,24 @@ class RecordReturnTest {
     }
 
     @Test
+    void theConversionGivesInstancesTheHealthThatTheServerShowed() throws Exception {
+        writeOldFiles();
+        InstanceRecord dead = OLD.instances().get(REMOVED).withHealthy(false);
+        Path converted = folder.resolve("converted");
+
+        StandaloneData.convert(
+                old,
+                converted,
+                8848,
+                new StandaloneData.LastReading(RecordSet.of(RegistryTable.EMPTY.with(dead))),
+                ConfigConversion.upgrade("", "2.5.5"));
+
+        assertThat(recordsOf(converted).table().entry(OLD.key()).orElseThrow().instances().values())
+                .extracting(InstanceRecord::healthy)
+                .containsExactly(false);
+    }
+
+    @Test
     void damagedDataIsNamedAndReturnsNothing() throws Exception {
         writeOldFiles();
         Files.writeString(

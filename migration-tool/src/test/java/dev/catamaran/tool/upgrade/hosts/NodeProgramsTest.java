@@ -7,6 +7,8 @@ import dev.catamaran.tool.release.Strategy;
 import dev.catamaran.tool.upgrade.Scenario;
 import dev.catamaran.tool.upgrade.Scenario.Direction;
 import dev.catamaran.tool.upgrade.ScenarioRun;
+import dev.catamaran.tool.upgrade.driver.Driver.Outcome;
+import dev.catamaran.tool.upgrade.driver.Driver.Result;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Properties;
@@ -72,8 +74,10 @@ class NodeProgramsTest {
         HomeCopy.remove(dir.resolve("nacos1"));
         Files.delete(dir.resolve("settings.json"));
 
-        run.requireRollback();
+        Result result = run.tryRollback();
 
+        assertThat(result.outcome()).as(result.message()).isEqualTo(Outcome.ROLLED_BACK);
+        assertThat(result.progress().spec().from()).isEqualTo("2.2.3");
         assertThat(dir.resolve("catamaran/bin/catamaran")).isExecutable();
     }
 }
