@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.catamaran.registry.records.InstanceKey;
 import dev.catamaran.tool.upgrade.driver.Driver;
 import dev.catamaran.tool.upgrade.driver.Driver.Outcome;
+import dev.catamaran.tool.upgrade.file.CommandName;
+import dev.catamaran.tool.upgrade.job.Mark;
 import dev.catamaran.tool.upgrade.plan.Software;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -100,6 +102,26 @@ class SingleServerTest {
         assertEnds(run, result, Outcome.ROLLED_BACK, "1.4.2", "the rollback");
         assertThat(result.progress().differences()).isEmpty();
         assertThat(run.cluster.swaps.unloaded).isEmpty();
+    }
+
+    @Test
+    void aResumedRunStartsATargetThatHasEndedBeforeItsFirstAnswer() {
+        Simulation run = SwapTest.single(1);
+        run.cluster.seesProcesses = true;
+        run.cluster.dropsCalls = false;
+        String node = run.cluster.leader.address;
+        assertThat(
+                        run.isKilledWhen(
+                                () ->
+                                        run.progress() != null
+                                                && run.progress()
+                                                        .hasRun(CommandName.START_NEW, node),
+                                run::upgrade))
+                .isTrue();
+        assertThat(run.progress().has(Mark.ANSWERED)).isFalse();
+        run.cluster.leader.process = Software.NONE;
+
+        assertEnds(run, run.upgrade(), Outcome.UPGRADED, "2.5.1", "the resumed run");
     }
 
     @Test

@@ -258,6 +258,11 @@ public final class RestartStep {
         } else if (cluster.node(node).runs(Software.NONE) && job.has(Mark.ANSWERED)) {
             // the new server has ended since an earlier run started it
             job.forget(List.of(coming().start()), node);
+        } else if (cluster.node(node).runs(Software.NONE)
+                && job.hasRun(coming().start(), node)
+                && !job.inspector().mayBeStarting(node)) {
+            // it has ended during its start, and a full disk or a kill kept that from the journal
+            job.repeat(coming().start(), node);
         }
         if (job.step().kind() == Step.Kind.RETURN
                 && (mustStop(cluster.node(node)) || SingleServerData.wasUpgraded(job))) {
