@@ -867,11 +867,6 @@ final class SimulatedCluster implements ClusterClient, Platform, PlatformInspect
     }
 
     @Override
-    public boolean mayBeStarting(String address) {
-        return !isStopped(address);
-    }
-
-    @Override
     public boolean isStopped(String address) {
         return seesProcesses
                 && (address.equals(companion)

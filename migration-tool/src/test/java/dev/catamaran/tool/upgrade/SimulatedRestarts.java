@@ -241,10 +241,10 @@ final class SimulatedRestarts implements RestartClient, TrafficControl {
                 && cluster.machines.stream().anyMatch(one -> one.version.startsWith("2.5."))) {
             lackingReports.add(machine.address);
         }
+        cluster.forbid(
+                filters() && access(machine.address) == Access.EVERYONE,
+                "clients reached a starting server");
         if (machine.process != Software.CATAMARAN) {
-            cluster.forbid(
-                    filters() && access(machine.address) == Access.EVERYONE,
-                    "clients reached a starting server");
             cluster.forbid(
                     // an offline upgrade admits no write until all servers answer
                     filters()

@@ -412,6 +412,8 @@ abstract class ClusterRun {
                     "the first job: %d failed calls; the slowest call took %d ms"
                             .formatted(firstJob.failedCalls().size(), firstJob.slowestCallMs()));
             Judge.failedCalls(period(Judge.Period.STAGED), firstJob).forEach(softly::fail);
+        } else if (row.has("cluster-ip") && row.isStaged()) {
+            softly.assertThat(figures().since(from).failedCalls()).as("failed calls").isEmpty();
         }
         return output;
     }

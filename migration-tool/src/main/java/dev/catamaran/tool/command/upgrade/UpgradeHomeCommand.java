@@ -317,8 +317,8 @@ final class UpgradeHomeCommand implements Callable<Integer> {
         try {
             if (Files.copy(System.in, file, StandardCopyOption.REPLACE_EXISTING) == 0) {
                 throw new IOException(
-                        "the files of Nacos 1.3 lack the records. Give an export of the running"
-                                + " server on standard input");
+                        "standard input is empty. Give it an export of the running server, which"
+                                + " --take-health and the homes of Nacos 1.3 need");
             }
             return ExportFile.read(file).records();
         } finally {

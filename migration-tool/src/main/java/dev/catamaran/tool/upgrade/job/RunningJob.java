@@ -442,7 +442,6 @@ public final class RunningJob implements TemporarySettings.Journal {
             return;
         }
         if (is(State.BEGUN, name, address)
-                && mayRun
                 && platform.inspector().mayBeStarting(address)
                 && observer.poll("an earlier start of " + address, startLimit(), answers)
                         .isEmpty()) {

@@ -39,7 +39,7 @@ public interface PlatformInspector {
 
     /** Whether an interrupted start may have launched a server; true if that is unknown. */
     default boolean mayBeStarting(String address) throws InterruptedException {
-        return true;
+        return !isStopped(address);
     }
 
     /** Whether no server runs or starts at an address; false if that is unknown. */

@@ -42,10 +42,12 @@ public final class ClientAccess implements Hold {
 
     static final Action OPEN_TO_PEERS = Action.always("open-to-peers", allow(Access.PEERS));
 
-    /** A member refuses what it cannot answer yet, and holds the writes that must wait. */
-    static final Action OPEN_FOR_MEMBER =
-            Action.unlessStarted(
-                    "open-for-member", restart -> restart.barrier().open(restart.node()));
+    /**
+     * A starting member needs its peers. It would refuse clients, whose retries then reach it again
+     * through a Service or a load balancer.
+     */
+    static final Action OPEN_MEMBER_TO_PEERS =
+            Action.unlessStarted(OPEN_TO_PEERS.name(), allow(Access.PEERS));
 
     static final Action ADMIT =
             Action.always("admit-clients", restart -> restart.barrier().open(restart.node()));

@@ -182,7 +182,7 @@ final class RestartPlan {
     private void start() {
         add(
                 switch (facts.coming().software()) {
-                    case CATAMARAN -> ClientAccess.OPEN_FOR_MEMBER;
+                    case CATAMARAN -> ClientAccess.OPEN_MEMBER_TO_PEERS;
                     case NACOS_1 -> ClientAccess.CLOSE_HTTP;
                     case NACOS_3 -> Membership.CLOSE_FOR_3X_START;
                     default -> Membership.CLOSE_FOR_START;
@@ -205,7 +205,7 @@ final class RestartPlan {
         add(ServerProcess.FOLLOW);
     }
 
-    /** A member needs none of this, because it refuses what it cannot answer yet. */
+    /** A member needs none of this, because it is ready only once it has caught up. */
     private void catchUp() {
         if (facts.coming().isMember()) {
             add(Readiness.AWAIT_READY);
@@ -228,7 +228,6 @@ final class RestartPlan {
     }
 
     private void admit() {
-        boolean isNacos = !facts.coming().isMember();
         boolean keepsTokens =
                 facts.is(Purpose.RESTART)
                         ? !facts.has(Condition.NEW_TOKEN_SECRET)
@@ -238,7 +237,7 @@ final class RestartPlan {
         addIf(keepsTokens, Readiness.REQUIRE_TOKENS);
         addIf(!goesBack(), Readiness.REQUIRE_FINGERPRINT);
         addIf(facts.has(CONFIGS) && step.kind() == Step.Kind.NACOS2, ConfigRouting.ALLOW_UPSTREAM);
-        addIf(isNacos, ClientAccess.ADMIT);
+        add(ClientAccess.ADMIT);
         // Nacos 1.x needs its pause for the whole settle time
         if (involvesNacos1()) {
             settle();
