@@ -66,12 +66,21 @@ class PodScriptsTest {
                         + "1: 0100007F:9000 0200007F:2290 02 0' >tcp");
         assertThat(shell.text(PodControl.CONNECTING.formatted(8848).replace("/proc/net/", "")))
                 .startsWith("1:");
-        assertThat(
-                        shell.text(
-                                "sleep() { echo waited; : >tcp; }\n"
-                                        + Bash.script("kubernetes/await-closed.sh", "8848")
-                                                .replace("/proc/net/", "")))
-                .isEqualTo("waited\n");
+    }
+
+    @Test
+    void aStopWaitsForTheHttpPortAndTheRaftLogsButNotForTheRaftPort() throws Exception {
+        String stoppingServer =
+                """
+                echo '0: 00000000:1EA8 00000000:0000 0A' >tcp6
+                echo '0: 00000000:2290 00000000:0000 0A' >tcp
+                mkdir -p 1/fd; ln -s /home/nacos/data/protocol/raft/naming/log/LOCK 1/fd/9
+                sleep() { if [ -s tcp ]; then echo port; : >tcp; else echo logs; rm -f 1/fd/9; fi; }
+                """;
+        String await =
+                Bash.script("kubernetes/await-closed.sh", "8848").replaceAll("/proc/(net/)?", "");
+
+        assertThat(shell.text(stoppingServer + await)).isEqualTo("port\nlogs\n");
     }
 
     @Test
