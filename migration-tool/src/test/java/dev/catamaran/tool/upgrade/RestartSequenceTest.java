@@ -187,6 +187,25 @@ class RestartSequenceTest {
     @Test
     void membersRelayToNoServerWhoseConfigsAreBehind() {
         Simulation staged = new Simulation(1);
+        forbidRelaysToOldConfigs(staged);
+
+        staged.assertEndsOn(Software.NACOS_2, staged.upgrade(), "the hand-over");
+        assertThat(staged.cluster.restarts.avoided.values()).containsOnly("");
+    }
+
+    @Test
+    void membersRelayToNoReturningNacos1WhoseConfigsAreBehind() {
+        Simulation staged = new Simulation(1);
+        staged.until = Optional.of("catamaran-2");
+        staged.upgrade();
+        staged.until = Optional.empty();
+        forbidRelaysToOldConfigs(staged);
+
+        staged.assertEndsOn(Software.NACOS_1, staged.rollback(), "the rollback");
+        assertThat(staged.cluster.restarts.avoided.values()).containsOnly("");
+    }
+
+    private static void forbidRelaysToOldConfigs(Simulation staged) {
         SimulatedRestarts restarts = staged.cluster.restarts;
         staged.cluster.hook =
                 what -> {
@@ -201,8 +220,6 @@ class RestartSequenceTest {
                         }
                     }
                 };
-        staged.assertEndsOn(Software.NACOS_2, staged.upgrade(), "the hand-over");
-        assertThat(restarts.avoided.values()).containsOnly("");
     }
 
     @Test

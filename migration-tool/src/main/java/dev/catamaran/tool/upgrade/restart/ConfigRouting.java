@@ -39,6 +39,12 @@ final class ConfigRouting {
                     "allow-upstream",
                     atEveryMember((restart, member) -> restart.client().avoidUpstream(member, "")));
 
+    static final Action TRY_AVOID_UPSTREAM =
+            AVOID_UPSTREAM.orWarn(restart -> "members may relay old configs for some seconds");
+
+    static final Action TRY_ALLOW_UPSTREAM =
+            ALLOW_UPSTREAM.orWarn(restart -> "members may keep avoiding " + restart.node());
+
     /**
      * The companion hears of changes only through members. Its own scan misses the earlier ones
      * where Java and the database have different time zones, as in the official images.

@@ -188,8 +188,8 @@ final class RestartPlan {
                     default -> Membership.CLOSE_FOR_START;
                 });
         addIf(
-                facts.has(CONFIGS) && facts.coming().start() == CommandName.START_NACOS2,
-                ConfigRouting.AVOID_UPSTREAM);
+                membersRelayConfigs() && !facts.coming().isMember(),
+                goesBack() ? ConfigRouting.TRY_AVOID_UPSTREAM : ConfigRouting.AVOID_UPSTREAM);
         add(ServerProcess.startOf(facts.coming()));
         addIf(facts.coming().isNacos2OrLater(), Membership.JOIN);
         add(ServerProcess.AWAIT_ANSWER);
@@ -198,6 +198,10 @@ final class RestartPlan {
         follow();
         // a deleted pod returns by itself, but only this command resumes what its stop has paused
         addIf(facts.is(Purpose.RESTART), Action.command(CommandName.START_SAME, Stage.STARTED));
+    }
+
+    private boolean membersRelayConfigs() {
+        return facts.has(Condition.MEMBERS) && facts.has(CONFIGS) && !facts.is(Purpose.RESTART);
     }
 
     private void follow() {
@@ -236,7 +240,10 @@ final class RestartPlan {
         addIf(facts.has(Condition.PAUSED_AUTHENTICATION), AuthenticationPause.INCLUDE_SERVER);
         addIf(keepsTokens, Readiness.REQUIRE_TOKENS);
         addIf(!goesBack(), Readiness.REQUIRE_FINGERPRINT);
-        addIf(facts.has(CONFIGS) && step.kind() == Step.Kind.NACOS2, ConfigRouting.ALLOW_UPSTREAM);
+        // an undo of Nacos 2.x ends the order that its step has given
+        addIf(
+                membersRelayConfigs() && (!facts.coming().isMember() || goesBack()),
+                goesBack() ? ConfigRouting.TRY_ALLOW_UPSTREAM : ConfigRouting.ALLOW_UPSTREAM);
         add(ClientAccess.ADMIT);
         // Nacos 1.x needs its pause for the whole settle time
         if (involvesNacos1()) {
