@@ -76,6 +76,21 @@ class ChineseTest {
     }
 
     @Test
+    void aRemedyNamesWhatToAccept() {
+        Finding finding = new Finding("", "untested-target", "3.9.9", "choose another");
+
+        assertThat(Language.ZH.translate(String.join("\n", CheckText.findings(List.of(finding)))))
+                .contains("--accept untested-target");
+    }
+
+    @Test
+    void theLinesOfInit() {
+        assertThat(Language.ZH.translate("The route: Nacos 1.4.8 to 2.5.5 to 3.2.4."))
+                .isEqualTo("升级路线：Nacos 1.4.8 → 2.5.5 → 3.2.4。");
+        assertTranslated(List.of("Wrote upgrade.yaml with 3 nodes. Read it, then run:"));
+    }
+
+    @Test
     void theLocaleChoosesTheLanguage() {
         assertThat(Language.ofLocale("zh_CN.GBK")).isEqualTo(Language.ZH);
         assertThat(Language.ofLocale("C.UTF-8")).isEqualTo(Language.EN);

@@ -226,6 +226,7 @@ final class UpgradeInitCommand implements Callable<Integer> {
     private @Nullable String container;
 
     @Mixin private AdminLogin login;
+    @Mixin private LanguageOption language = new LanguageOption();
 
     @Override
     public Integer call() throws IOException, InterruptedException {
@@ -259,7 +260,8 @@ final class UpgradeInitCommand implements Callable<Integer> {
         NewRoute route = route(inContainers, findings);
         NewFile file;
         // the printer shows progress while the servers and the archives are read
-        UpgradePrinter printer = UpgradePrinter.open(spec, json, Language.EN);
+        UpgradePrinter printer = UpgradePrinter.open(spec, json, language.chosen());
+        Language shown = json ? Language.EN : language.chosen();
         try (printer) {
             file =
                     NewFile.of(
@@ -267,7 +269,7 @@ final class UpgradeInitCommand implements Callable<Integer> {
                             findings,
                             route);
         } catch (StepFailedException refusal) {
-            return Refusals.print(String.valueOf(refusal.getMessage()), spec);
+            return Refusals.print(String.valueOf(refusal.getMessage()), spec, shown::translate);
         }
         Files.writeString(out, file.text(), StandardOpenOption.CREATE_NEW);
         String count =
@@ -278,7 +280,7 @@ final class UpgradeInitCommand implements Callable<Integer> {
         lines.add("  catamaran upgrade check " + out);
         return new Replies(spec, json)
                 .done(
-                        lines,
+                        lines.stream().map(shown::translate).toList(),
                         List.of(),
                         Map.of(
                                 "file",

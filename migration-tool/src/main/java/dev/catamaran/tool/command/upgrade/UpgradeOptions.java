@@ -73,13 +73,7 @@ final class UpgradeOptions {
     @Option(names = "--json", description = "Print the outcome as JSON.")
     private boolean json;
 
-    @Option(
-            names = "--lang",
-            paramLabel = "en|zh",
-            description =
-                    "The language of the plan, the findings, the summary and the report; default:"
-                            + " that of the locale.")
-    private Language language = Language.ofLocale(System.getProperty("catamaran.locale", ""));
+    @Mixin private LanguageOption language = new LanguageOption();
 
     @Mixin private AdminLogin login;
 
@@ -267,7 +261,7 @@ final class UpgradeOptions {
                 admin,
                 token,
                 new HttpCluster(file.contextPath(), admin, token, file.rateLimit()),
-                UpgradePrinter.open(verb, json, language),
+                UpgradePrinter.open(verb, json, language()),
                 accepted());
     }
 
@@ -318,14 +312,14 @@ final class UpgradeOptions {
         if (json) {
             words.add("--json");
         }
-        words.add("--lang=" + language.key());
+        words.add("--lang=" + language().key());
         UpgradePrinter printer = session.printer();
         return new JobLauncher(session.source(), session.file(), printer::progress, printer::relay)
                 .run(words, session.admin().credentials(), session.token());
     }
 
     Language language() {
-        return language;
+        return language.chosen();
     }
 
     Set<String> accepted() {

@@ -11,6 +11,10 @@ final class ChineseFindingExplanations {
 
     private static final Pattern FINDING = Pattern.compile("  ([a-z][a-z0-9-]+)( at \\S+)?: ");
     private static final Pattern ID = Pattern.compile("`([^`]+)`");
+
+    /** The page leaves out the value of this option where that is the finding's ID. */
+    private static final String BARE_ACCEPT = "`--accept`";
+
     private static final Map<String, String> EXPLANATIONS = read();
 
     private ChineseFindingExplanations() {}
@@ -26,9 +30,11 @@ final class ChineseFindingExplanations {
         for (String row : Resources.text("language/findings.zh-CN.md").lines().toList()) {
             String[] cells = row.replaceAll("\\[([^]]*)]\\([^)]*\\)", "$1").split(" ?\\| ?", -1);
             if (cells.length == 5) {
-                String text =
-                        "\n    含义：%s\n    办法：%s".formatted(cells[2], cells[3]).replace("`", "");
-                ID.matcher(cells[1]).results().forEach(id -> explanations.put(id.group(1), text));
+                String text = "\n    含义：%s\n    办法：%s".formatted(cells[2], cells[3]);
+                for (String id : ID.matcher(cells[1]).results().map(one -> one.group(1)).toList()) {
+                    explanations.put(
+                            id, text.replace(BARE_ACCEPT, "--accept " + id).replace("`", ""));
+                }
             }
         }
         return explanations;
