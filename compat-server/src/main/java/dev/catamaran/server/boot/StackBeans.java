@@ -6,6 +6,7 @@ import dev.catamaran.server.member.LegacyNeighbour;
 import dev.catamaran.server.member.MemberInfo;
 import dev.catamaran.server.member.MemberList;
 import dev.catamaran.server.member.Strangers;
+import dev.catamaran.server.member.report.MemberReporter;
 import dev.catamaran.server.member.report.MemberRoster;
 import dev.catamaran.server.member.report.RealServers;
 import dev.catamaran.server.meter.StackMeter;
@@ -157,7 +158,7 @@ class StackBeans {
 
     /** Nothing that waits for an answer of the transition starts before what gives it. */
     @Bean
-    MemberLifecycle memberLifecycle(Raft raft, Work work) {
+    MemberLifecycle memberLifecycle(Raft raft, Work work, MemberReporter reporter) {
         return new MemberLifecycle(
                 List.of(
                         work.client()::start,
@@ -176,7 +177,8 @@ class StackBeans {
                         raft::keepVoters,
                         work.checks(),
                         work.quarantine()::start,
-                        () -> work.renewal().start(raft.timer())));
+                        () -> work.renewal().start(raft.timer()),
+                        () -> raft.delayPort(reporter)));
     }
 
     @Bean
@@ -278,6 +280,26 @@ class StackBeans {
         private void found() {
             timer.scheduleWithFixedDelay(
                     Steady.work("founding", founding::look), 0, FOUND_MS, TimeUnit.MILLISECONDS);
+        }
+
+        private void delayPort(MemberReporter reporter) {
+            PortDelay.await(
+                    () -> progress(reporter),
+                    System::nanoTime,
+                    time -> Thread.sleep(time.toMillis()));
+        }
+
+        private PortDelay.Progress progress(MemberReporter reporter) {
+            reporter.survey().join();
+            rules.look();
+            if (roster.real().switched().isEmpty() || !rules.hasLeft()) {
+                return roster.addresses().stream().anyMatch(roster::isSilent)
+                        ? PortDelay.Progress.ASKING
+                        : PortDelay.Progress.NOTHING_TO_WAIT_FOR;
+            }
+            return legacy.status().ready() || legacy.awaitsSnapshotFrom().isPresent()
+                    ? PortDelay.Progress.NOTHING_TO_WAIT_FOR
+                    : PortDelay.Progress.JOINING;
         }
 
         private void keepVoters() {

@@ -99,6 +99,33 @@ public final class MemberReporter {
                 TimeUnit.MILLISECONDS);
     }
 
+    /**
+     * Asks each other server what it is, and reports this member to none of them.
+     *
+     * @return completes normally when all have answered, failed or timed out
+     */
+    public CompletableFuture<Void> survey() {
+        return CompletableFuture.allOf(
+                roster.addresses().stream()
+                        .filter(address -> !address.equals(roster.self()))
+                        .map(this::survey)
+                        .toArray(CompletableFuture[]::new));
+    }
+
+    private CompletableFuture<?> survey(String address) {
+        return then(address, get(address, SELF), response -> {})
+                .thenCompose(
+                        response -> {
+                            Optional<Report> said = ReportJson.readAnswer(response.body());
+                            said.ifPresent(any -> roster.answered(address));
+                            hear(address, said);
+                            return said.filter(RealServers::canLeave)
+                                    .map(server -> lookAtRaft(server, false))
+                                    .orElse(CompletableFuture.completedFuture(response));
+                        })
+                .handle((response, failure) -> address);
+    }
+
     void round() {
         roster.tellIfNobodyDecided();
         List<String> strangers =
@@ -191,9 +218,9 @@ public final class MemberReporter {
     }
 
     /** Whether a server has left the HTTP raft for good; only it can say. */
-    private void lookAtRaft(Report server, boolean tell) {
+    private CompletableFuture<MemberResponse> lookAtRaft(Report server, boolean tell) {
         String address = server.address();
-        then(
+        return then(
                 address,
                 get(address, RAFT),
                 response -> {
@@ -238,11 +265,11 @@ public final class MemberReporter {
         return client.send("GET", address, path, "application/json", NO_BODY, interval);
     }
 
-    private void then(
+    private CompletableFuture<MemberResponse> then(
             String address,
             CompletableFuture<MemberResponse> call,
             Consumer<MemberResponse> onAnswer) {
-        call.whenComplete(
+        return call.whenComplete(
                 (response, failure) -> {
                     if (failure == null) {
                         roster.responded(address);

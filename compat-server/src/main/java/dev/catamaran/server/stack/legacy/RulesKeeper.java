@@ -108,6 +108,11 @@ public final class RulesKeeper {
         return undecided;
     }
 
+    /** Whether this member has chosen the JRaft group of Nacos 1.4; the stack follows shortly. */
+    public synchronized boolean hasLeft() {
+        return mark.hasLeft();
+    }
+
     private RulesChoice.Written written() {
         if (stack.bound()) {
             return RulesChoice.Written.OWN;

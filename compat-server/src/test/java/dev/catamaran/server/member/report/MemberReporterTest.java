@@ -143,6 +143,23 @@ class MemberReporterTest {
         return body.contains("\"version\":\"2.1.2\",\"catamaran\"");
     }
 
+    /** A report would make Nacos forward writes to a member whose port is still closed. */
+    @Test
+    void aSurveyLearnsThatNacosHasLeftTheHttpRaftWithoutAReport() {
+        script.answer(B, MemberReporter.SELF, 200, member(B, "\"version\":\"1.4.8\""));
+        script.answer(B, MemberReporter.RAFT, 500, "caused: old raft protocol already stop;");
+
+        assertThat(reporter.survey()).isCompleted();
+
+        assertThat(roster.members().get(1).legacy()).isEqualTo(LegacyNeighbour.SWITCHED);
+        assertThat(script.bodies).isEmpty();
+
+        script.answer(C, MemberReporter.SELF, 200, member(C, "\"version\":\"1.4.8\""));
+        round(1);
+        assertThat(script.calls(B)).contains("POST " + MemberReporter.PATH);
+        assertThat(script.calls(C)).contains("POST " + MemberReporter.PATH);
+    }
+
     @Test
     void saysNothingToWhoDoesNotAnswer() {
         round(4);
