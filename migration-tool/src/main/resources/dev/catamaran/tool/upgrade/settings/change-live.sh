@@ -33,7 +33,7 @@ change_live() {
         setsid bash -c 'cd /; while [ -d "/proc/$1" ]; do sleep 5; done' "$timer" "$1" >/dev/null 2>&1 8<&- &
     fi
     reload_with "$2=$3"
-    for timer in $earlier; do kill "$timer" 2>/dev/null || true; done
+    for timer in $earlier; do kill -- "-$timer" 2>/dev/null || true; done
 }
 
 # find_temporary PID KEY...: whether one of these keys has a temporary value.

@@ -72,7 +72,7 @@ pause_authentication() {
                 sleep 1
             done' "$timer" "$@" </dev/null >/dev/null 2>&1 &
     fi
-    for timer in $earlier; do kill "$timer" 2>/dev/null || true; done
+    for timer in $earlier; do kill -- "-$timer" 2>/dev/null || true; done
     ! grep -q "^$2=" $file || printf '%s\n#end' "$2" | edit_settings "$1" >/dev/null
     if (($3 == 0)); then echo result=RELOADED; return; fi
     exec 8<$file

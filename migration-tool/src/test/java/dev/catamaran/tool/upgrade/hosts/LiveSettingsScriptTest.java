@@ -131,6 +131,24 @@ class LiveSettingsScriptTest {
     }
 
     @Test
+    void anEndedTimerLeavesNoProcess() throws Exception {
+        run("beside-server change_live a.b-c 0 617 3");
+        assertThat(isSleeping(617)).isTrue();
+        run("beside-server change_live a.b-c 3 0 3");
+        run("beside-server pause_authentication a.b-c 618");
+        assertThat(isSleeping(618)).isTrue();
+        run("beside-server pause_authentication a.b-c 0");
+
+        await().atMost(Duration.ofMinutes(1)).until(() -> !isSleeping(617) && !isSleeping(618));
+    }
+
+    private static boolean isSleeping(int seconds) {
+        return ProcessHandle.allProcesses()
+                .flatMap(process -> process.info().commandLine().stream())
+                .anyMatch(command -> command.endsWith("sleep " + seconds));
+    }
+
+    @Test
     void aReloadIsConfirmedWithoutALogLineButNotWithoutAReader() throws Exception {
         reloader.destroyForcibly().waitFor();
         assertThat(run("beside-server change_live a.b-c 3 0 3")).isEqualTo("UNCONFIRMED");
