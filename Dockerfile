@@ -1,8 +1,8 @@
 # An image that takes the place of nacos/nacos-server: see docs/install.md.
-#   mvn -B -DskipTests package && docker build -t catamaran:0.6.0 .
+#   mvn -B -DskipTests package && docker build -t catamaran:0.7.0 .
 ARG BASE=eclipse-temurin:17-jre
 FROM ${BASE}
-LABEL org.opencontainers.image.title="Catamaran" org.opencontainers.image.version="0.6.0"
+LABEL org.opencontainers.image.title="Catamaran" org.opencontainers.image.version="0.7.0"
 
 # health checks that were written for Nacos call curl, and the packet filter on Kubernetes needs nft and ip
 RUN command -v curl && command -v nft && command -v ip || \

@@ -6,7 +6,7 @@
 
   <groupId>dev.catamaran</groupId>
   <artifactId>catamaran</artifactId>
-  <version>0.6.0</version>
+  <version>0.7.0</version>
   <packaging>pom</packaging>
   <name>Catamaran</name>
   <description>Upgrades a running Nacos server or cluster to 2.5 or 3.x, and checks the data after each step.</description>

@@ -6,7 +6,7 @@
   <parent>
     <groupId>dev.catamaran</groupId>
     <artifactId>catamaran</artifactId>
-    <version>0.6.0</version>
+    <version>0.7.0</version>
   </parent>
   <artifactId>compat-server</artifactId>
   <description>The Spring Boot shell: both stacks, mirror, judgement loop, client and cluster endpoints.</description>

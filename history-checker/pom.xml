@@ -6,7 +6,7 @@
   <parent>
     <groupId>dev.catamaran</groupId>
     <artifactId>catamaran</artifactId>
-    <version>0.6.0</version>
+    <version>0.7.0</version>
   </parent>
   <artifactId>history-checker</artifactId>
   <description>What clients asked and were told, and whether the registry kept its word.</description>

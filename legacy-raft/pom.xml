@@ -6,7 +6,7 @@
   <parent>
     <groupId>dev.catamaran</groupId>
     <artifactId>catamaran</artifactId>
-    <version>0.6.0</version>
+    <version>0.7.0</version>
   </parent>
   <artifactId>legacy-raft</artifactId>
   <description>The 1.x HTTP raft: pure core, file store, wire forms, simulation kit.</description>

@@ -6,7 +6,7 @@
   <parent>
     <groupId>dev.catamaran</groupId>
     <artifactId>catamaran</artifactId>
-    <version>0.6.0</version>
+    <version>0.7.0</version>
   </parent>
   <artifactId>registry-model</artifactId>
   <description>Records of both worlds, codecs v1 JSON and v2 Hessian/protobuf, digest, diff. No I/O, no threads.</description>

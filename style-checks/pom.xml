@@ -6,7 +6,7 @@
   <parent>
     <groupId>dev.catamaran</groupId>
     <artifactId>catamaran</artifactId>
-    <version>0.6.0</version>
+    <version>0.7.0</version>
   </parent>
   <artifactId>style-checks</artifactId>
   <description>Checks the sources and docs of all modules. It is built first, so that a style failure shows at once.</description>

@@ -6,7 +6,7 @@
   <parent>
     <groupId>dev.catamaran</groupId>
     <artifactId>catamaran</artifactId>
-    <version>0.6.0</version>
+    <version>0.7.0</version>
   </parent>
   <artifactId>testcontainers-nacos</artifactId>
   <description>Starts Nacos 1.3 to 3.2 in an application's tests.</description>

@@ -6,7 +6,7 @@
   <parent>
     <groupId>dev.catamaran</groupId>
     <artifactId>catamaran</artifactId>
-    <version>0.6.0</version>
+    <version>0.7.0</version>
   </parent>
   <artifactId>upgrade-judgement</artifactId>
   <description>What may the cluster do now, and why. Pure: java.base only.</description>

@@ -28,7 +28,7 @@
     <dependency>
       <groupId>dev.catamaran</groupId>
       <artifactId>testcontainers-nacos</artifactId>
-      <version>0.6.0</version>
+      <version>0.7.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -40,7 +40,7 @@ public record SelfFacts(
         Optional<String> struck) {
 
     /** This program's own version. */
-    public static final String VERSION = "0.6.0";
+    public static final String VERSION = "0.7.0";
 
     /**
      * The Nacos version whose protocols this member can stand for; {@link VersionRule} says when

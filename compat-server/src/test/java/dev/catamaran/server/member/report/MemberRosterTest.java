@@ -240,7 +240,7 @@ class MemberRosterTest {
 
         assertThat(json)
                 .isEqualTo(
-                        "{\"ip\":\"127.0.0.1\",\"port\":8848,\"state\":\"UP\",\"extendInfo\":{\"lastRefreshTime\":1,\"raftMetaData\":{\"metaDataMap\":{\"naming_service_metadata\":{\"leader\":\"127.0.0.1:7848\",\"raftGroupMember\":[\"127.0.0.1:7848\"],\"term\":3}}},\"raftPort\":\"7848\",\"readyToUpgrade\":true,\"version\":\"2.1.2\",\"catamaran\":{\"version\":\"0.6.0\",\"speaks\":\"2.1.2\",\"phase\":\"JRAFT\",\"epoch\":4,\"decided\":true,\"broken\":\"jraft:\\n"
+                        "{\"ip\":\"127.0.0.1\",\"port\":8848,\"state\":\"UP\",\"extendInfo\":{\"lastRefreshTime\":1,\"raftMetaData\":{\"metaDataMap\":{\"naming_service_metadata\":{\"leader\":\"127.0.0.1:7848\",\"raftGroupMember\":[\"127.0.0.1:7848\"],\"term\":3}}},\"raftPort\":\"7848\",\"readyToUpgrade\":true,\"version\":\"2.1.2\",\"catamaran\":{\"version\":\"0.7.0\",\"speaks\":\"2.1.2\",\"phase\":\"JRAFT\",\"epoch\":4,\"decided\":true,\"broken\":\"jraft:\\n"
                             + " a full"
                             + " disk\",\"old\":[],\"planned\":[\"127.0.0.1:8848\"],\"listed\":[\"127.0.0.1:8848\",\"127.0.0.1:8858\"],\"policies\":\"auto/never\",\"raft\":{\"naming_service_metadata\":"
                             + "{\"committed\":9,\"applied\":8}},\"legacyRules\":\"shared\",\"cluster\":\"1f-2\",\"services\":3}},"
