@@ -6,6 +6,7 @@ import dev.catamaran.server.member.HttpMemberClient;
 import dev.catamaran.server.member.Membership;
 import dev.catamaran.server.member.identity.Belonging;
 import dev.catamaran.server.member.identity.HostAddresses;
+import dev.catamaran.server.member.identity.LookUpThrottle;
 import dev.catamaran.server.member.identity.PeerRefusals;
 import dev.catamaran.server.member.report.MemberReporter;
 import jakarta.servlet.Filter;
@@ -20,14 +21,12 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -63,9 +62,6 @@ public final class MemberFilter implements Filter {
     /** What only members that run Catamaran, or are to be replaced by it, may call. */
     private static final List<String> OF_PLANNED = List.of("/catamaran/v1/internal");
 
-    /** A stranger that calls and calls must not make this member ask for names each time. */
-    private static final Duration LOOK_AGAIN = Duration.ofSeconds(5);
-
     /**
      * Calls of one address that are open at once: a real server passes on what its clients send, on
      * up to 200 threads.
@@ -78,15 +74,12 @@ public final class MemberFilter implements Filter {
     private final Predicate<String> mayBeNacos;
     private final PeerRefusals refusals;
     private final Resolver resolver;
-    private final LongSupplier nanoTime;
     private final ConcurrentCallLimiter calls = new ConcurrentCallLimiter(MAX_CALLS);
 
-    /** One caller at a time looks names up again. */
-    private final Semaphore looking = new Semaphore(1);
+    private final LookUpThrottle names;
 
     private volatile Membership members;
     private volatile Sources sources;
-    private volatile long lookedNanos;
 
     /** IP addresses of a host name; none while it has none. */
     interface Resolver {
@@ -138,10 +131,9 @@ public final class MemberFilter implements Filter {
         this.mayBeNacos = mayBeNacos;
         this.refusals = refusals;
         this.resolver = requireNonNull(resolver, "resolver is null");
-        this.nanoTime = requireNonNull(nanoTime, "nanoTime is null");
         this.members = requireNonNull(first, "first is null");
         this.sources = sources(first);
-        this.lookedNanos = nanoTime.getAsLong();
+        this.names = new LookUpThrottle(() -> admit(members), nanoTime);
     }
 
     /** Lets in the members of another list from now on; looks up their names, which may take. */
@@ -170,21 +162,6 @@ public final class MemberFilter implements Filter {
         } catch (UnknownHostException e) {
             // a member that has no address now cannot call
             return List.of();
-        }
-    }
-
-    /** Names may have got other addresses: a member's container was started again. */
-    private boolean lookAgain() {
-        long now = nanoTime.getAsLong();
-        if (now - lookedNanos < LOOK_AGAIN.toNanos() || !looking.tryAcquire()) {
-            return false;
-        }
-        try {
-            lookedNanos = now;
-            admit(members);
-            return true;
-        } finally {
-            looking.release();
         }
     }
 
@@ -224,7 +201,8 @@ public final class MemberFilter implements Filter {
                 // closes under a request, as a kept one can when this member stops.
                 ((HttpServletResponse) response).setHeader("Connection", "close");
             }
-            if (!mayCall(http, path, source) && !(lookAgain() && mayCall(http, path, source))) {
+            if (!mayCall(http, path, source)
+                    && !(names.lookAgain() && mayCall(http, path, source))) {
                 refuse(
                         http,
                         response,

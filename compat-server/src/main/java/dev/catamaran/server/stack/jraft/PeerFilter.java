@@ -15,6 +15,7 @@ import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +31,7 @@ final class PeerFilter implements ServerInterceptor {
 
     private final boolean membersOnly;
     private final Supplier<Set<InetAddress>> addresses;
+    private final BooleanSupplier lookAgain;
     private final Supplier<Electorate> electorate;
     private final Supplier<String> cluster;
 
@@ -38,15 +40,18 @@ final class PeerFilter implements ServerInterceptor {
      *
      * @param membersOnly whether the source address counts; the other doors always do
      * @param addresses IP addresses of those that may call now
+     * @param lookAgain renews those addresses, and returns whether it did
      * @param electorate who may ask for what now
      * @param cluster id of the cluster that this member belongs to; empty text while there is none
      */
     PeerFilter(
             boolean membersOnly,
             Supplier<Set<InetAddress>> addresses,
+            BooleanSupplier lookAgain,
             Supplier<Electorate> electorate,
             Supplier<String> cluster) {
         this.membersOnly = membersOnly;
+        this.lookAgain = lookAgain;
         this.cluster = requireNonNull(cluster, "cluster is null");
         this.addresses = requireNonNull(addresses, "addresses is null");
         this.electorate = requireNonNull(electorate, "electorate is null");
@@ -75,10 +80,15 @@ final class PeerFilter implements ServerInterceptor {
         if (!(source instanceof InetSocketAddress address) || address.getAddress() == null) {
             return false;
         }
+        InetAddress caller = address.getAddress();
+        return isAllowed(caller) || (lookAgain.getAsBoolean() && isAllowed(caller));
+    }
+
+    private boolean isAllowed(InetAddress caller) {
         Set<InetAddress> allowed = addresses.get();
         // A member on one loopback address calls from another: the kernel chooses 127.0.0.1.
-        return allowed.contains(address.getAddress())
-                || (address.getAddress().isLoopbackAddress()
+        return allowed.contains(caller)
+                || (caller.isLoopbackAddress()
                         && allowed.stream().anyMatch(InetAddress::isLoopbackAddress));
     }
 

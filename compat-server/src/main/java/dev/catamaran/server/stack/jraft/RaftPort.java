@@ -13,6 +13,7 @@ import com.alipay.sofa.jraft.rpc.impl.GrpcServer;
 import com.alipay.sofa.jraft.util.Endpoint;
 import com.alipay.sofa.jraft.util.RpcFactoryHelper;
 import com.google.protobuf.Message;
+import dev.catamaran.server.member.identity.LookUpThrottle;
 import dev.catamaran.wire.CarriedEnds;
 import dev.catamaran.wire.CarriedWrites;
 import java.io.IOException;
@@ -103,7 +104,11 @@ final class RaftPort {
             grpc.addServerInterceptor(new DeadlineHeader.Check());
             grpc.addServerInterceptor(
                     new PeerFilter(
-                            settings.access().membersOnly(), this::callers, electorate, cluster));
+                            settings.access().membersOnly(),
+                            this::callers,
+                            new LookUpThrottle(this::resolve, System::nanoTime)::lookAgain,
+                            electorate,
+                            cluster));
         }
         RaftRpcServerFactory.addRaftRequestProcessors(opening, core, cli);
         ConnectionOrder order = new ConnectionOrder(core);

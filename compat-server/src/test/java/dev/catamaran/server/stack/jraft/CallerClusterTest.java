@@ -66,6 +66,7 @@ class CallerClusterTest {
                 new PeerFilter(
                         true,
                         () -> Set.of(InetAddress.getLoopbackAddress()),
+                        () -> false,
                         () -> new Electorate(List.of(), List.of(), false, Set.of()),
                         () -> cluster);
         Call call = new Call();

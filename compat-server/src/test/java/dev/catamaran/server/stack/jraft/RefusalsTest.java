@@ -6,12 +6,15 @@ import com.alibaba.nacos.consistency.entity.Response;
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.error.RemotingException;
+import dev.catamaran.server.member.identity.LookUpThrottle;
 import dev.catamaran.server.stack.WriteResult;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 /** What is certain and what is not; and who may call at all. */
@@ -82,11 +85,34 @@ class RefusalsTest {
                 .isInstanceOf(WriteResult.Unknown.class);
     }
 
+    /** A replaced pod keeps its name, and calls from a new address at once. */
+    @Test
+    void aMemberWithANewAddressIsLetInAtItsFirstCall() throws Exception {
+        Set<InetAddress> known = new HashSet<>(PeerAddresses.resolve(List.of("10.1.2.3:8848")));
+        AtomicLong nanos = new AtomicLong();
+        AtomicLong lookUps = new AtomicLong();
+        LookUpThrottle names =
+                new LookUpThrottle(
+                        () -> {
+                            lookUps.incrementAndGet();
+                            known.addAll(PeerAddresses.resolve(List.of("10.1.2.4:8848")));
+                        },
+                        nanos::get);
+        PeerFilter filter =
+                new PeerFilter(true, () -> known, names::lookAgain, () -> BEFORE, () -> "");
+        nanos.set(1_000_000_000);
+
+        assertThat(filter.isMember(from(10, 1, 2, 4))).isTrue();
+        assertThat(filter.isMember(from(10, 1, 2, 5))).isFalse();
+        assertThat(lookUps).hasValue(1);
+    }
+
     @Test
     void onlyMembersAddressesMayCall() throws Exception {
         Set<InetAddress> members =
                 PeerAddresses.resolve(List.of("127.0.0.2:8848", "10.1.2.3:8848"));
-        PeerFilter filter = new PeerFilter(true, () -> members, () -> BEFORE, () -> "");
+        PeerFilter filter =
+                new PeerFilter(true, () -> members, () -> false, () -> BEFORE, () -> "");
 
         assertThat(filter.isMember(from(10, 1, 2, 3))).isTrue();
         assertThat(filter.isMember(from(127, 0, 0, 1))).isTrue();
@@ -95,6 +121,7 @@ class RefusalsTest {
                 new PeerFilter(
                         true,
                         () -> PeerAddresses.resolve(List.of("10.1.2.3:8848")),
+                        () -> false,
                         () -> BEFORE,
                         () -> "");
         assertThat(remote.isMember(from(127, 0, 0, 1))).isFalse();
