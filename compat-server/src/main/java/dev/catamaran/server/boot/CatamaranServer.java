@@ -61,8 +61,7 @@ public final class CatamaranServer implements Callable<Integer> {
     static final int FAILED = 1;
     static final int USAGE = 2;
     static final int REFUSED = 3;
-    private static final MemberLives.Pause PAUSE =
-            time -> TimeUnit.NANOSECONDS.sleep(time.toNanos());
+    static final MemberLives.Pause PAUSE = time -> TimeUnit.NANOSECONDS.sleep(time.toNanos());
 
     @Option(
             names = "--home",

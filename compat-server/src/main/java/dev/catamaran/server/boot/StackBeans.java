@@ -283,10 +283,7 @@ class StackBeans {
         }
 
         private void delayPort(MemberReporter reporter) {
-            PortDelay.await(
-                    () -> progress(reporter),
-                    System::nanoTime,
-                    time -> Thread.sleep(time.toMillis()));
+            PortDelay.await(() -> progress(reporter), System::nanoTime, CatamaranServer.PAUSE);
         }
 
         private PortDelay.Progress progress(MemberReporter reporter) {
