@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.catamaran.tool.upgrade.driver.Driver.Outcome;
 import dev.catamaran.tool.upgrade.driver.Driver.Result;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -54,6 +56,35 @@ class PausedChecksTest {
         assertThat(run.upgrade().outcome()).isEqualTo(Outcome.UPGRADED);
         assertThat(run.output.stream().anyMatch(line -> line.contains("may not resume its checks")))
                 .isEqualTo(warns);
+    }
+
+    /** A server that hears no heartbeat would push shortened lists until it is stopped. */
+    @ParameterizedTest
+    @CsvSource({"1, 1.4.2", "1, 2.2.3", "3, 1.4.2", "3, 2.0.3"})
+    void anOutagePausesTheChecksBeforeItRefusesHeartbeats(int servers, String release) {
+        Simulation run =
+                servers == 1 ? SwapTest.single(1) : OfflineTest.cluster(1, servers, release);
+        SimulatedCluster cluster = run.cluster;
+        if (servers == 1) {
+            cluster.swaps.begin(release, "2.5.1");
+        }
+        List<Boolean> checksWhileRefusing = new ArrayList<>();
+        cluster.hook =
+                cluster.hook.andThen(
+                        what -> {
+                            if (what.matches("before stop-(old|new).*")) {
+                                cluster.machines.stream()
+                                        .filter(cluster::answers)
+                                        .forEach(one -> checksWhileRefusing.add(one.checks));
+                            }
+                        });
+
+        assertThat(run.upgrade().outcome()).isEqualTo(Outcome.UPGRADED);
+        assertThat(run.rollback().outcome()).isEqualTo(Outcome.ROLLED_BACK);
+
+        assertThat(checksWhileRefusing).hasSizeGreaterThanOrEqualTo(2).containsOnly(false);
+        assertThat(cluster.machines).allMatch(one -> one.checks);
+        assertThat(cluster.restarts.hasTimers()).isFalse();
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.catamaran.tool.upgrade.restart;
 
 import dev.catamaran.tool.upgrade.barrier.Timers;
+import dev.catamaran.tool.upgrade.file.CommandName;
 import dev.catamaran.tool.upgrade.job.Mark;
 import dev.catamaran.tool.upgrade.job.RunningJob;
 import dev.catamaran.tool.upgrade.observer.Observer;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Pauses the expiry checks of Nacos servers, which otherwise delete live instances when a server
@@ -51,6 +53,21 @@ public record ExpiryPause(Observer observer, RunningJob job, Timers timers) {
             Action.always(
                     "pause-expiry-at-1x",
                     restart -> restart.pause().begin(restart.facts().nacos1Peers()));
+
+    /**
+     * Pauses the servers that an outage will stop. The packet filter refuses heartbeats from then
+     * on, so they would soon push ever shorter lists, which consumers keep for the whole outage.
+     */
+    static final Action PAUSE_BEFORE_OUTAGE =
+            Action.whileServing(
+                    "pause-for-outage",
+                    restart -> {
+                        RestartFacts facts = restart.facts();
+                        restart.pause().begin(facts.cluster().where(facts.leaving().runs()));
+                    });
+
+    static final Action TRY_PAUSE_BEFORE_OUTAGE =
+            PAUSE_BEFORE_OUTAGE.orWarn(restart -> "consumers may lack instances during the outage");
 
     /**
      * Has the server put the stored pause into a snapshot, which its successor loads at once. That
@@ -154,7 +171,7 @@ public record ExpiryPause(Observer observer, RunningJob job, Timers timers) {
         }
     }
 
-    /** Pauses running Nacos 1.x servers, each in its memory alone. */
+    /** Pauses running servers, each in its memory alone. */
     void begin(List<String> servers) throws StepFailedException, InterruptedException {
         for (String server : servers) {
             job.perform(
@@ -302,11 +319,20 @@ public record ExpiryPause(Observer observer, RunningJob job, Timers timers) {
 
     private List<String> resume(String server) throws IOException {
         Software software = observer.cluster().node(server).software();
-        if (software != Software.CATAMARAN && software != Software.NACOS_2) {
+        if (software != Software.CATAMARAN && !(software == Software.NONE && isStopped(server))) {
+            boolean wasPaused = !observer.cluster().checksAreOn(server);
             job.cluster().setChecks(server, true);
-            observer.say("resumed the expiry checks of " + server);
+            if (wasPaused) {
+                observer.say("resumed the expiry checks of " + server);
+            }
         }
         return List.of();
+    }
+
+    /** Whether an outage stops this server, which ends a pause in its memory. */
+    private boolean isStopped(String server) {
+        return Stream.of(CommandName.STOP_OLD, CommandName.STOP_NEW, CommandName.STOP_SAME)
+                .anyMatch(stop -> job.hasBegun(stop, server));
     }
 
     private List<String> resumeCluster() throws IOException {

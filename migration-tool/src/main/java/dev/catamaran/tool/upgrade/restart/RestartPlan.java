@@ -273,7 +273,7 @@ final class RestartPlan {
         sampleConfigs();
         addIf(closes && !facts.is(UNDO), EphemeralSnapshot.SAVE);
         addIf(facts.is(ROLLBACK), SingleServerData.WRITE_CANARY);
-        add(Outage.BEGIN);
+        beginOutage();
         saveRecords();
         add(ServerProcess.stopOf(facts.leaving()));
         addIf(facts.is(UPGRADE), Action.command(CommandName.PREPARE_NEW, Stage.STOPPED));
@@ -292,13 +292,21 @@ final class RestartPlan {
         verifyData(keepsTargetsWrites);
         addIf(closes, EphemeralSnapshot.RESTORE);
         add(ClientAccess.ADMIT, Outage.END);
-        addIf(UnloadedServiceRepair.mayBeNeeded(facts), ExpiryPause.RESUME);
         addIf(facts.is(ROLLBACK), SingleServerData.RELEASE_OLD_JOB);
         add(Readiness.AWAIT_READY, CatchUp.REFRESH_LISTS, EphemeralSnapshot.RESTORE_EDITS);
+        add(ExpiryPause.RESUME);
         addIf(facts.has(CONFIGS), ConfigReads.READ);
         addIf(!goesBack(), Readiness.REQUIRE_FINGERPRINT);
         settle();
         addIf(facts.coming().isNacos2OrLater(), RecordComparison.UNDO_PROBES);
+    }
+
+    /** An undo must not wait for the server that does harm. */
+    private void beginOutage() {
+        addIf(
+                facts.has(PACKET_FILTER) && !facts.is(UNDO),
+                goesBack() ? ExpiryPause.TRY_PAUSE_BEFORE_OUTAGE : ExpiryPause.PAUSE_BEFORE_OUTAGE);
+        add(Outage.BEGIN);
     }
 
     /** A server of a cluster on Derby that lacks config files is restarted within the outage. */
@@ -366,7 +374,8 @@ final class RestartPlan {
         sampleConfigs();
         addIf(!facts.is(UNDO), EphemeralSnapshot.SAVE);
         addIf(facts.is(ROLLBACK), SingleServerData.WRITE_CANARY);
-        add(Outage.BEGIN, AllServers.CLOSE);
+        beginOutage();
+        add(AllServers.CLOSE);
         addIf(facts.is(UPGRADE), AllServers.QUIESCE);
         saveRecords();
         add(AllServers.STOP);
@@ -383,6 +392,7 @@ final class RestartPlan {
         add(EphemeralSnapshot.RESTORE, AllServers.ADMIT, Outage.END);
         addIf(facts.is(ROLLBACK), SingleServerData.RELEASE_OLD_JOB);
         add(EphemeralSnapshot.RESTORE_EDITS, AllServers.AWAIT_CLIENTS, Readiness.AWAIT_READY);
+        add(ExpiryPause.RESUME);
         addIf(facts.has(CONFIGS) && !mayNeedRepair(), ConfigReads.READ);
         addIf(!goesBack(), Readiness.REQUIRE_FINGERPRINT);
         settle();
