@@ -138,6 +138,11 @@ record ChartHandover(KubernetesSetup run) {
                 kubectl delete service nacos-cs
                 kubectl create namespace empty
                 kubectl -n empty create service externalname mysql --external-name=mysql.default.svc.cluster.local
+                # the manifest's first line names the Secrets that it needs, also the chart's own
+                for name in $(sed -n '1s/.*these Secrets://p' $final/manifest.yaml | sed 's/,//g; s/[.]$//'); do
+                    grep -q "name: $name$" $final/nacos2-secret.yaml || kubectl get secret $name -o yaml |
+                        sed '/^  resourceVersion:/d; /^  uid:/d; s/^  namespace: default/  namespace: empty/' | kubectl create -f -
+                done
                 for n in 0 1 2; do
                     printf -- '---\\n%%s' "{apiVersion: v1, kind: PersistentVolume, metadata: {name: empty-$n}, spec: {capacity: {storage: 5Gi},
                         accessModes: [ReadWriteOnce], hostPath: {path: $PWD/volumes/empty-$n, type: DirectoryOrCreate}}}" | kubectl apply -f -

@@ -510,7 +510,9 @@ abstract class ClusterRun {
      */
     void undo() throws IOException {
         Pattern replacing = Pattern.compile("] (catamaran-1|roll-1|replace):");
+        Pattern startedAgain = Pattern.compile("ended during its start, and is started again");
         Set<ProcessHandle> earlier = new HashSet<>();
+        AtomicLong kills = new AtomicLong();
         AtomicLong killed = new AtomicLong(Recording.NEVER);
         expectUndo(
                 "SERVER_ENDS",
@@ -521,15 +523,19 @@ abstract class ClusterRun {
                     // never killed
                     List<ProcessHandle> found = processes().filter(this::isServer).toList();
                     String output = running.text();
-                    if (!replacing.matcher(output).find()) {
+                    // An offline upgrade starts all servers together, and only one fails. On Derby,
+                    // the driver starts that one again, so it must fail each time.
+                    long starts = 1 + startedAgain.matcher(output).results().count();
+                    if (!replacing.matcher(output).find()
+                            || (row.isOffline() && kills.get() >= starts)) {
                         earlier.addAll(found);
                     } else if (!output.contains("undoing")) {
                         for (ProcessHandle server : found) {
-                            // an offline upgrade starts all servers together, and only one fails
                             if (!earlier.contains(server)
-                                    && !(row.isOffline() && killed.get() < Recording.NEVER)
-                                    && server.destroyForcibly()) {
-                                killed.compareAndSet(Recording.NEVER, System.currentTimeMillis());
+                                    && !(row.isOffline() && kills.get() >= starts)
+                                    && server.destroyForcibly()
+                                    && (kills.getAndIncrement() == 0 || row.isOffline())) {
+                                killed.set(System.currentTimeMillis());
                             }
                         }
                     }

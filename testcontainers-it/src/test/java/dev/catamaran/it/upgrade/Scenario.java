@@ -30,7 +30,7 @@ public record Scenario(
     static final String SELECTION = "catamaran.it.scenarios";
 
     private static final String COMMON_OPTIONS =
-            "stock|heavy|http-only|no-miss|paused-job|killed-job|kill-between-jobs|lost-journal|dead-driver|secure|small|no-filter|default-settle|check|doctor|hooks|kill|failing|via=.+";
+            "stock|heavy|http-only|no-miss|paused-job|killed-job|kill-between-jobs|lost-journal|dead-driver|secure|small|no-filter|default-settle|check|doctor|hooks|kill|failing|(via|paused-at)=.+";
     private static final String HOST_OPTIONS =
             "aged|hardened|old-bash|old-file|faults|aftermath|same-database|interrupted|disturbed-dump|restart|(servers|logins|start|storage|timezone|filter|earlier|nginx|access)=.+";
 

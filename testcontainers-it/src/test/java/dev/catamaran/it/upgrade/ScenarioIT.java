@@ -118,7 +118,7 @@ class ScenarioIT {
 
     private static void upgradeCluster(ClusterRun run, Scenario row) throws IOException {
         if (row.isBegunByRelease()) {
-            run.pauseReleasedJob("catamaran-1");
+            run.pauseReleasedJob(row.value("paused-at").orElse("catamaran-1"));
         }
         if (row.has(DeletedPods.OPTION)) {
             new DeletedPods((KubernetesSetup) run).play();
