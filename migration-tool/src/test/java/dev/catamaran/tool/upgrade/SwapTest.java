@@ -169,6 +169,9 @@ class SwapTest {
         List<RegistryTable> written = new ArrayList<>();
         run.cluster.swaps.failsHalfway =
                 () -> {
+                    if (written.size() <= 2) {
+                        run.cluster.clientWrites();
+                    }
                     if (!written.contains(run.cluster.acknowledged)) {
                         written.add(run.cluster.acknowledged);
                     }
