@@ -108,7 +108,12 @@ public final class ServerCluster implements AutoCloseable {
                     throw e;
                 }
                 System.err.println("STARTED ONCE MORE: " + e.getMessage());
-                node.start();
+                // on Derby, a server cannot start without a majority, which may have ended too
+                for (ServerNode ended : nodes) {
+                    if (!ended.isAlive() && ended.kind() instanceof NacosServer) {
+                        ended.start();
+                    }
+                }
                 node.awaitUp(UP_LIMIT);
             }
         }
