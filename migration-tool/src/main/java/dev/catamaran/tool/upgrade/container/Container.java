@@ -32,6 +32,11 @@ public record Container(JsonNode json) {
         return json.path("Name").asString("").replaceFirst("^/", "");
     }
 
+    /** Whether the driver runs this container in a server's network, until it has been idle. */
+    public boolean isPacketFilter() {
+        return name().startsWith(ContainerNetworks.PREFIX);
+    }
+
     public String imageName() {
         return json.at("/Config/Image").asString("");
     }

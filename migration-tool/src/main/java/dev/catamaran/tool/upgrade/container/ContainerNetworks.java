@@ -22,6 +22,8 @@ import java.util.stream.Stream;
 record ContainerNetworks(UpgradeFile file, EnginePlatform platform, String image)
         implements PacketFilter.Nodes {
 
+    static final String PREFIX = "catamaran-filter-";
+
     /** Each use renews this file, and the container ends when it has been idle for a minute. */
     private static final String USED = "/dev/shm/catamaran-filter";
 
@@ -80,7 +82,7 @@ record ContainerNetworks(UpgradeFile file, EnginePlatform platform, String image
     private String inNetworkOf(String address, Container server, String script)
             throws IOException, InterruptedException {
         boolean isHost = server.usesHostNetwork();
-        String name = "catamaran-filter-" + (isHost ? "host" : server.pid());
+        String name = PREFIX + (isHost ? "host" : server.pid());
         Bash inside =
                 bash(address, "docker", "exec", "-i", "--env=SSH_CONNECTION", name, "bash", "-s");
         try {

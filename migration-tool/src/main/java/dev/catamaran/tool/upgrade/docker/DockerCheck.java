@@ -164,6 +164,9 @@ final class DockerCheck extends EngineCheck {
             }
         }
         for (Container other : all) {
+            if (other.isPacketFilter()) {
+                continue;
+            }
             JsonNode config = other.json().path("HostConfig");
             if (config.path("Links").toString().contains("\"/" + container.name() + ":")
                     || List.of("container:" + container.id(), "container:" + container.name())

@@ -94,6 +94,21 @@ team             | com.docker.swarm.task       | supervisor
                 .containsExactly(check);
     }
 
+    @ParameterizedTest
+    @CsvSource({"catamaran-filter-8780, 0", "sidecar, 1"})
+    void onlyAnotherProgramsContainerInTheServersNetworkIsAnObstacle(String name, int findings)
+            throws IOException {
+        Container server = container(INSPECTED);
+        Container other =
+                container(
+                        INSPECTED
+                                .replace("\"/nacos\"", "\"/" + name + "\"")
+                                .replace("Mode\": \"front", "Mode\": \"container:nacos"));
+
+        assertThat(DockerCheck.obstacles(new Member("127.0.0.5", 8848), server, List.of(other)))
+                .hasSize(findings);
+    }
+
     @Test
     void aHelperIsPublishedNoWiderThanItsServer() throws IOException {
         assertThat(definition().publishLike(18848, 8868))
