@@ -283,20 +283,20 @@ class StackBeans {
         }
 
         private void delayPort(MemberReporter reporter) {
-            PortDelay.await(() -> progress(reporter), System::nanoTime, CatamaranServer.PAUSE);
+            HttpPortDelay.await(() -> progress(reporter), System::nanoTime, CatamaranServer.PAUSE);
         }
 
-        private PortDelay.Progress progress(MemberReporter reporter) {
+        private HttpPortDelay.Progress progress(MemberReporter reporter) {
             reporter.survey().join();
             rules.look();
             if (roster.real().switched().isEmpty() || !rules.hasLeft()) {
                 return roster.addresses().stream().anyMatch(roster::isSilent)
-                        ? PortDelay.Progress.ASKING
-                        : PortDelay.Progress.NOTHING_TO_WAIT_FOR;
+                        ? HttpPortDelay.Progress.ASKING
+                        : HttpPortDelay.Progress.NOTHING_TO_WAIT_FOR;
             }
             return legacy.status().ready() || legacy.awaitsSnapshotFrom().isPresent()
-                    ? PortDelay.Progress.NOTHING_TO_WAIT_FOR
-                    : PortDelay.Progress.JOINING;
+                    ? HttpPortDelay.Progress.NOTHING_TO_WAIT_FOR
+                    : HttpPortDelay.Progress.JOINING;
         }
 
         private void keepVoters() {

@@ -5,8 +5,8 @@ import static java.util.Objects.requireNonNull;
 import dev.catamaran.server.member.HttpMemberClient;
 import dev.catamaran.server.member.Membership;
 import dev.catamaran.server.member.identity.Belonging;
+import dev.catamaran.server.member.identity.DnsLookupThrottle;
 import dev.catamaran.server.member.identity.HostAddresses;
-import dev.catamaran.server.member.identity.LookUpThrottle;
 import dev.catamaran.server.member.identity.PeerRefusals;
 import dev.catamaran.server.member.report.MemberReporter;
 import jakarta.servlet.Filter;
@@ -76,7 +76,7 @@ public final class MemberFilter implements Filter {
     private final Resolver resolver;
     private final ConcurrentCallLimiter calls = new ConcurrentCallLimiter(MAX_CALLS);
 
-    private final LookUpThrottle names;
+    private final DnsLookupThrottle names;
 
     private volatile Membership members;
     private volatile Sources sources;
@@ -133,7 +133,7 @@ public final class MemberFilter implements Filter {
         this.resolver = requireNonNull(resolver, "resolver is null");
         this.members = requireNonNull(first, "first is null");
         this.sources = sources(first);
-        this.names = new LookUpThrottle(() -> admit(members), nanoTime);
+        this.names = new DnsLookupThrottle(() -> admit(members), nanoTime);
     }
 
     /** Lets in the members of another list from now on; looks up their names, which may take. */

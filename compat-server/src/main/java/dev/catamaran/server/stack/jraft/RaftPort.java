@@ -13,7 +13,7 @@ import com.alipay.sofa.jraft.rpc.impl.GrpcServer;
 import com.alipay.sofa.jraft.util.Endpoint;
 import com.alipay.sofa.jraft.util.RpcFactoryHelper;
 import com.google.protobuf.Message;
-import dev.catamaran.server.member.identity.LookUpThrottle;
+import dev.catamaran.server.member.identity.DnsLookupThrottle;
 import dev.catamaran.wire.CarriedEnds;
 import dev.catamaran.wire.CarriedWrites;
 import java.io.IOException;
@@ -106,7 +106,7 @@ final class RaftPort {
                     new PeerFilter(
                             settings.access().membersOnly(),
                             this::callers,
-                            new LookUpThrottle(this::resolve, System::nanoTime)::lookAgain,
+                            new DnsLookupThrottle(this::resolve, System::nanoTime)::lookAgain,
                             electorate,
                             cluster));
         }

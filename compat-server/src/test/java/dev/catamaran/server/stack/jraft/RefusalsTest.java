@@ -6,7 +6,7 @@ import com.alibaba.nacos.consistency.entity.Response;
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.error.RemotingException;
-import dev.catamaran.server.member.identity.LookUpThrottle;
+import dev.catamaran.server.member.identity.DnsLookupThrottle;
 import dev.catamaran.server.stack.WriteResult;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -91,8 +91,8 @@ class RefusalsTest {
         Set<InetAddress> known = new HashSet<>(PeerAddresses.resolve(List.of("10.1.2.3:8848")));
         AtomicLong nanos = new AtomicLong();
         AtomicLong lookUps = new AtomicLong();
-        LookUpThrottle names =
-                new LookUpThrottle(
+        DnsLookupThrottle names =
+                new DnsLookupThrottle(
                         () -> {
                             lookUps.incrementAndGet();
                             known.addAll(PeerAddresses.resolve(List.of("10.1.2.4:8848")));

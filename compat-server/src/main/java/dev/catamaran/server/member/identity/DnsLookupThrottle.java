@@ -8,7 +8,7 @@ import java.util.function.LongSupplier;
  * Looks the members' names up again when a call comes from an unknown address, which may be that of
  * a replaced pod or container. A stranger that keeps calling causes one lookup a second at most.
  */
-public final class LookUpThrottle {
+public final class DnsLookupThrottle {
 
     private static final Duration INTERVAL = Duration.ofSeconds(1);
 
@@ -21,7 +21,7 @@ public final class LookUpThrottle {
     private volatile long lookedNanos;
 
     /** Counts its creation as the first lookup. */
-    public LookUpThrottle(Runnable lookUp, LongSupplier nanoTime) {
+    public DnsLookupThrottle(Runnable lookUp, LongSupplier nanoTime) {
         this.lookUp = lookUp;
         this.nanoTime = nanoTime;
         this.lookedNanos = nanoTime.getAsLong();

@@ -2,13 +2,13 @@ package dev.catamaran.server.boot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.catamaran.server.boot.PortDelay.Progress;
+import dev.catamaran.server.boot.HttpPortDelay.Progress;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongFunction;
 import org.junit.jupiter.api.Test;
 
-class PortDelayTest {
+class HttpPortDelayTest {
 
     @Test
     void opensAtOnceWithoutAGroupOfNacos14() {
@@ -37,7 +37,7 @@ class PortDelayTest {
 
     private static Duration delay(LongFunction<Progress> atSecond) {
         AtomicLong nanos = new AtomicLong();
-        PortDelay.await(
+        HttpPortDelay.await(
                 () -> atSecond.apply(Duration.ofNanos(nanos.get()).toSeconds()),
                 nanos::get,
                 time -> nanos.addAndGet(time.toNanos()));

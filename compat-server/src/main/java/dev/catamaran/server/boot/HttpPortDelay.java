@@ -7,11 +7,11 @@ import java.util.function.Supplier;
 /**
  * Keeps a starting member's HTTP port closed until it has joined the JRaft group of Nacos 1.4.
  *
- * <p>Nacos forwards writes to every server whose port answers, and gives up on them after two
- * seconds. To join that group takes longer, and needs only the raft port. Every other raft needs
- * the HTTP port, which then opens at once.
+ * <p>Nacos forwards writes to every server whose port answers, and they time out while the member
+ * is still joining that group. Joining needs only the raft port. The legacy raft needs the HTTP
+ * port, which then opens at once.
  */
-final class PortDelay {
+final class HttpPortDelay {
 
     /** After this time the port opens anyway, so that the member's status can say what it lacks. */
     private static final Duration JOIN_LIMIT = Duration.ofSeconds(30);
@@ -30,7 +30,7 @@ final class PortDelay {
         NOTHING_TO_WAIT_FOR
     }
 
-    private PortDelay() {}
+    private HttpPortDelay() {}
 
     /** Returns when the port may open. */
     static void await(Supplier<Progress> progress, LongSupplier nanoTime, MemberLives.Pause pause) {
