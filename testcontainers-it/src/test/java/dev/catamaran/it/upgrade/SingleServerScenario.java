@@ -208,7 +208,7 @@ record SingleServerScenario(ClusterRun run, Scenario row) {
         run.softly.assertThat(read()).as("history, beta and users of the old home").isEqualTo(kept);
         run.audit();
 
-        run.driver.expect(0, "export", "--from-live=http://" + server, PARTS, "--out=before.jsonl");
+        run.driver.expect(0, "export", "--from-live=http://" + server, PARTS, "--out=export.jsonl");
         String served = shell(READ_DEFAULT_NAMESPACE);
         run.driver.expect(0, "upgrade", FILE, "--yes");
         run.softly
@@ -219,7 +219,7 @@ record SingleServerScenario(ClusterRun run, Scenario row) {
                 Map.of("CATAMARAN_TO_USER", Hosts.ADMIN, "CATAMARAN_TO_PASSWORD", Logins.PASSWORD);
         Tool verify =
                 run.driver.run(
-                        login, running -> {}, "verify", "before.jsonl", "http://" + server, PARTS);
+                        login, running -> {}, "verify", "export.jsonl", "http://" + server, PARTS);
         verify.text().lines().forEach(run::note);
         if (row.to().startsWith("3.")) {
             // the export also has the copies that the first Nacos 3 left under the ID public
