@@ -29,6 +29,9 @@ copy_example() {
     fi
     server_variables "$settings" >"$dir/env/nacos.env"
     [[ $example = @(standalone-derby|cluster-embedded) ]] || echo SPRING_DATASOURCE_PLATFORM=mysql >>"$dir/env/nacos.env"
+    # Without the cache, a cluster on Derby reads the permissions through raft for every heartbeat. Two cores
+    # cannot keep up with that, and live instances expire before the upgrade has begun.
+    [ "$example" != cluster-embedded ] || echo NACOS_AUTH_CACHE_ENABLE=true >>"$dir/env/nacos.env"
 }
 
 up() {
@@ -53,7 +56,12 @@ up() {
     fi
     run docker compose -f "$file" up -d
     for n in 1 2 3; do await_server "nacos$n" run docker exec "nacos$n"; done
-    [ "$example" != cluster-embedded ] || run "$here/nacos-users.sh" 127.0.0.1:8848
+    [ "$example" = cluster-embedded ] || return 0
+    run "$here/nacos-users.sh" 127.0.0.1:8848
+    for n in 1 2 3; do
+        wait_for "nacos$n to cache the users" run docker exec "nacos$n" \
+            curl -fsm 20 -o /dev/null 127.0.0.1:8848/nacos/v1/auth/users/login -d 'username=nacos&password=test-password'
+    done
 }
 
 main
