@@ -104,7 +104,9 @@ class ReleasedBuildIT {
             all.assertThat(missing(released.routes(), today.routes())).isEmpty();
             all.assertThat(missing(released.verbsAndFlags(), today.verbsAndFlags()))
                     .as("the changelog names the flags that are gone")
-                    .allMatch(flag -> flag.matches(".*init.*--nacos2(-image)?"));
+                    .containsExactlyInAnyOrder(
+                            "catamaran upgrade init --nacos2 1",
+                            "catamaran upgrade init --nacos2-image 1");
             all.assertThat(missing(released.settings(), today.settings())).isEmpty();
             all.assertThat(missing(released.metrics(), today.metrics())).isEmpty();
             all.assertAll();
