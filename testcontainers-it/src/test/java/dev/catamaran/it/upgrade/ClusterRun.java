@@ -404,6 +404,8 @@ abstract class ClusterRun {
             softly.assertThat(output).contains("Handover:  still open", "old release");
         }
         note("the upgrade took %d s".formatted(tookMs / 1000));
+        // the later checks would wait for servers of a release that has not been installed
+        assertThat(output.contains("has not begun")).as("the route has stopped").isFalse();
         if (row.hasNginx() || (row.has("hostile") && row.isStaged())) {
             Figures firstJob = figures().since(from).before(rollBegan.get());
             figures().since(from).failedCalls().forEach(call -> note("failed call: " + call));

@@ -10,6 +10,7 @@ import dev.catamaran.it.server.NacosConfigClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -26,8 +27,13 @@ record Sdks(
         List<NacosClient> writers) {
 
     static Sdks connect(String version, Path folder, Map<String, String> login) throws IOException {
+        // The provider stands for many applications. With the SDK's single thread on two cores, one
+        // slow heartbeat would delay all the others until their instances expire.
+        Map<String, String> settings = new HashMap<>(login);
+        settings.put("namingClientBeatThreadCount", Integer.toString(Workload.STEADY_INSTANCES));
         NacosClient provider =
-                NacosClient.connect(version, ENDPOINTS, folder.resolve("naming-" + version), login);
+                NacosClient.connect(
+                        version, ENDPOINTS, folder.resolve("naming-" + version), settings);
         // Servers push to this address; the client's default is outside the namespace.
         System.setProperty("com.alibaba.nacos.client.naming.local.ip", IP);
         NacosClient consumer = provider.another(ENDPOINTS);
