@@ -7,6 +7,7 @@ import dev.catamaran.tool.upgrade.language.Language;
 import dev.catamaran.tool.upgrade.plan.CheckText;
 import dev.catamaran.tool.upgrade.plan.Finding;
 import dev.catamaran.tool.upgrade.plan.Step;
+import dev.catamaran.tool.upgrade.report.RunSummary;
 import dev.catamaran.tool.upgrade.report.UpgradeReport;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -46,6 +47,20 @@ class ChineseTest {
 
         assertThat(lines).anyMatch(line -> line.startsWith("[1/"));
         assertTranslated(lines);
+    }
+
+    @Test
+    void theSummaryOfARouteThatHasStoppedNamesTheNextJobAndNoCleanup() {
+        Simulation run = SimulatedJob.SINGLE.prepare();
+
+        List<String> lines =
+                RunSummary.beforeNextJob(report(run, run.upgrade()).summary(), "nacos/3.2.4");
+
+        assertThat(lines)
+                .anyMatch(line -> line.matches("Next: +the job to nacos/3.2.4 has not begun.*"))
+                .noneMatch(line -> line.contains("cleanup"));
+        assertThat(lines.stream().map(Language.ZH::translate))
+                .anyMatch(line -> line.startsWith("下一步：升级到 nacos/3.2.4 的任务尚未开始"));
     }
 
     @ParameterizedTest

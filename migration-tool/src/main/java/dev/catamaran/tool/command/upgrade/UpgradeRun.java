@@ -25,6 +25,7 @@ import dev.catamaran.tool.upgrade.port.Platform;
 import dev.catamaran.tool.upgrade.port.StepFailedException;
 import dev.catamaran.tool.upgrade.procedure.Procedure;
 import dev.catamaran.tool.upgrade.process.ProgressTimer;
+import dev.catamaran.tool.upgrade.report.RunSummary;
 import dev.catamaran.tool.upgrade.task.Options;
 import java.io.Console;
 import java.io.IOException;
@@ -301,9 +302,14 @@ final class UpgradeRun {
                     printer.jobEnded(ending);
                     return OptionalInt.empty();
                 }
-                printer.progress(
-                        "The job to %s has not begun. Read the report, and run the command again"
-                                .formatted(session.file().then().get(0).release()));
+                ending =
+                        new UpgradeJob.Ending(
+                                ending.job(),
+                                ending.result(),
+                                ending.report(),
+                                ending.harm(),
+                                RunSummary.beforeNextJob(
+                                        ending.summary(), session.file().then().get(0).release()));
             }
 
             return OptionalInt.of(

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The few lines with which a run ends, and its report begins. */
-final class RunSummary {
+public final class RunSummary {
     private static final String OUTAGE = "no server answered for";
 
     /** A gap in a step's summary, which is also how the jobs of earlier releases have stored it. */
@@ -28,7 +28,17 @@ final class RunSummary {
     private static final Pattern PAUSE =
             Pattern.compile("authentication was disabled for at most \\d+ s");
 
+    private static final String NEXT = "Next:      ";
+
     private RunSummary() {}
+
+    /** The summary of a job after which its route has stopped, so that a cleanup is not next. */
+    public static List<String> beforeNextJob(List<String> summary, String target) {
+        String next =
+                "the job to %s has not begun. Read the report, and run the command again."
+                        .formatted(target);
+        return summary.stream().map(line -> line.startsWith(NEXT) ? NEXT + next : line).toList();
+    }
 
     static List<String> lines(
             Driver.Result result, int servers, List<Event> events, List<String> platformLines) {
@@ -62,7 +72,7 @@ final class RunSummary {
                                 "Outage:    " + outage(result, servers) + ".",
                                 "Gaps:      " + gaps(events),
                                 "Missing:   " + missing(events) + ".",
-                                "Next:      " + next(result)));
+                                NEXT + next(result)));
         done.stream()
                 .flatMap(step -> PAUSE.matcher(step.summary()).results())
                 .forEach(pause -> lines.add(lines.size() - 1, "Security:  " + pause.group() + "."));
